@@ -11,10 +11,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     let includes = ["proto"];
     println!("cargo:rerun-if-changed=proto");
     let descriptors = PathBuf::from(std::env::var("OUT_DIR")?).join("peer.bin");
-    std::fs::write(
-        &descriptors,
-        protox::compile(files, includes)?.encode_to_vec(),
-    )?;
+    std::fs::write(&descriptors, protox::compile(files, includes)?.encode_to_vec())?;
     tonic_build::configure()
         .bytes(["."])
         .file_descriptor_set_path(&descriptors)

@@ -41,8 +41,7 @@ fn main() {
     let mut list = "[\n".to_owned();
     for name in &names {
         let path = folder.join(name);
-        writeln!(list, "    ({name:?}, include_bytes!({path:?}).as_slice()),")
-            .expect("memory can be written");
+        writeln!(list, "    ({name:?}, include_bytes!({path:?}).as_slice()),").expect("memory can be written");
     }
     let list = format!("&{list}]");
     let target = env::var("OUT_DIR").expect("Cargo sets it");

@@ -67,10 +67,7 @@ impl Arguments {
     }
 
     /// The default value for a body that is empty or `null`.
-    pub(crate) async fn optional_json<T: DeserializeOwned + Default>(
-        &self,
-        body: Body,
-    ) -> Result<T, Problem> {
+    pub(crate) async fn optional_json<T: DeserializeOwned + Default>(&self, body: Body) -> Result<T, Problem> {
         let body = extract::body(&self.parts, body).await?;
         if body.is_empty() || &*body == b"null" {
             Ok(T::default())

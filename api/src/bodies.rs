@@ -54,11 +54,9 @@ impl BodyRule {
 
     pub const HALL_PLAN: Self = Self::file(FILE_BYTES_MAX, BodyRight::House(Task::Sale));
     pub const PICTURE: Self = Self::file(pictures::FILE_BYTES_MAX, BodyRight::Member(Task::Sale));
-    pub const TICKET_LIST: Self =
-        Self::file(FILE_BYTES_MAX, BodyRight::Event(&[Task::Sale, Task::Doors]));
+    pub const TICKET_LIST: Self = Self::file(FILE_BYTES_MAX, BodyRight::Event(&[Task::Sale, Task::Doors]));
     pub const ACCESS_LIST: Self = Self::file(FILE_BYTES_MAX, BodyRight::Event(&[Task::Sale]));
-    pub const GUEST_LIST: Self =
-        Self::file(GUEST_FILE_BYTES_MAX, BodyRight::Event(&[Task::Orders]));
+    pub const GUEST_LIST: Self = Self::file(GUEST_FILE_BYTES_MAX, BodyRight::Event(&[Task::Orders]));
     pub const STATEMENT: Self = Self::file(STATEMENT_BYTES_MAX, BodyRight::House(Task::Orders));
 
     const fn file(bytes_max: usize, right: BodyRight) -> Self {
@@ -111,9 +109,7 @@ impl AppState {
             return Ok(None);
         }
         if let Some((right, (caller, chosen))) = rule.right.zip(sender) {
-            right
-                .require(self.core()?, caller, chosen, event_id)
-                .await?;
+            right.require(self.core()?, caller, chosen, event_id).await?;
         }
         let bytes = match length(request) {
             Some(length) if length > rule.bytes_max as u64 => return Ok(None),
@@ -121,9 +117,7 @@ impl AppState {
             None if ends_uncounted(request.body_mut()).await? => return Ok(None),
             None => rule.bytes_max,
         };
-        let client = self
-            .clients
-            .apparent(request.extensions(), request.headers());
+        let client = self.clients.apparent(request.extensions(), request.headers());
         let tenant = match sender {
             Some((buyer, _)) if buyer.role == Role::Buyer => Tenant::of_buyer(buyer.person),
             Some((caller, chosen)) => self.core()?.tenant_of(&caller, chosen),

@@ -54,11 +54,7 @@ impl WhileClosed {
     }
 
     /// `is_closed` is called only if its result matters.
-    pub(crate) fn check(
-        self,
-        caller: Option<&Caller>,
-        is_closed: impl FnOnce() -> bool,
-    ) -> Result<(), Problem> {
+    pub(crate) fn check(self, caller: Option<&Caller>, is_closed: impl FnOnce() -> bool) -> Result<(), Problem> {
         let is_answered = match self {
             Self::All => true,
             Self::Staff => caller.is_some_and(|caller| caller.role != Role::Buyer),

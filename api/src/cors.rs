@@ -61,10 +61,7 @@ pub(crate) fn layer(origins: &[HeaderValue]) -> Option<CorsLayer> {
 
 /// The answer to a preflight request repeats its list of headers, and proxies read only 4 kB of a response's headers.
 async fn drop_long_list(mut request: Request) -> Request {
-    let (headers, name) = (
-        request.headers_mut(),
-        header::ACCESS_CONTROL_REQUEST_HEADERS,
-    );
+    let (headers, name) = (request.headers_mut(), header::ACCESS_CONTROL_REQUEST_HEADERS);
     let lists = headers.get_all(&name).iter();
     if lists.map(HeaderValue::len).sum::<usize>() > HEADER_LIST_BYTES_MAX {
         headers.remove(name);

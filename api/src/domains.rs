@@ -63,12 +63,7 @@ impl DomainRule {
 
     /// # Errors
     /// The refusal of an unknown id, unless `id` belongs to `house`. `NO_REPLICA` if a front cannot tell.
-    pub(crate) async fn check(
-        self,
-        state: &AppState,
-        house: HouseId,
-        id: &str,
-    ) -> Result<(), Problem> {
+    pub(crate) async fn check(self, state: &AppState, house: HouseId, id: &str) -> Result<(), Problem> {
         let (event, unknown): (_, fn() -> Problem) = match self {
             Self::Absent => return Err(absent_route()),
             Self::Service | Self::Shared => return Ok(()),

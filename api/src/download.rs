@@ -8,11 +8,7 @@ pub(crate) const PRIVATE: [(HeaderName, &str); 1] = [(header::CACHE_CONTROL, "pr
 
 /// A file that the browser saves as `name`.
 pub(crate) fn attachment(content_type: &str, name: &str, body: impl IntoResponse) -> Response {
-    file(
-        content_type,
-        format!("attachment; filename=\"{name}\""),
-        body,
-    )
+    file(content_type, format!("attachment; filename=\"{name}\""), body)
 }
 
 /// A file that the browser displays.
@@ -21,11 +17,7 @@ pub(crate) fn inline(content_type: &str, name: &str, body: impl IntoResponse) ->
 }
 
 /// A workbook or CSV file. `stem` is its name without the extension.
-pub(crate) fn spreadsheet(
-    format: spreadsheets::Kind,
-    stem: &str,
-    body: impl IntoResponse,
-) -> Response {
+pub(crate) fn spreadsheet(format: spreadsheets::Kind, stem: &str, body: impl IntoResponse) -> Response {
     let name = format!("{stem}.{}", format.extension());
     attachment(format.content_type(), &name, body)
 }

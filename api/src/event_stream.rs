@@ -69,14 +69,8 @@ pub(crate) struct OpenStream {
 }
 
 impl OpenStream {
-    pub(crate) fn new(
-        state: &AppState,
-        house: Option<HouseId>,
-        request: &Parts,
-    ) -> Result<Self, Problem> {
-        let client = state
-            .clients
-            .open_stream(&request.extensions, &request.headers)?;
+    pub(crate) fn new(state: &AppState, house: Option<HouseId>, request: &Parts) -> Result<Self, Problem> {
+        let client = state.clients.open_stream(&request.extensions, &request.headers)?;
         let member = Member::All;
         let counted = state.pools.streams.try_enter(Tenant { house, member }, 1);
         let full = |_| Problem::new(Code::OVERLOADED, "too many streams; poll instead");

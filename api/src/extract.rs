@@ -78,11 +78,7 @@ pub async fn bytes(headers: &HeaderMap, mut body: Body, limit: usize) -> Result<
             }
             joined.extend_from_slice(&chunk);
         }
-        Ok(if joined.is_empty() {
-            first
-        } else {
-            joined.into()
-        })
+        Ok(if joined.is_empty() { first } else { joined.into() })
     };
     within(time_max(limit), pin!(collect)).await
 }
@@ -97,12 +93,7 @@ pub fn time_max(limit: usize) -> Duration {
 }
 
 pub fn announced_length(headers: &HeaderMap) -> Option<u64> {
-    headers
-        .get(header::CONTENT_LENGTH)?
-        .to_str()
-        .ok()?
-        .parse()
-        .ok()
+    headers.get(header::CONTENT_LENGTH)?.to_str().ok()?.parse().ok()
 }
 
 pub(crate) fn incomplete() -> Problem {
@@ -110,10 +101,7 @@ pub(crate) fn incomplete() -> Problem {
 }
 
 /// Limits the time for reading a body.
-pub(crate) async fn within<T>(
-    time: Duration,
-    reading: impl Future<Output = Result<T, Problem>>,
-) -> Result<T, Problem> {
+pub(crate) async fn within<T>(time: Duration, reading: impl Future<Output = Result<T, Problem>>) -> Result<T, Problem> {
     tokio::time::timeout(time, reading).await.map_err(|_| {
         let detail = format!("the body did not arrive within {} s", time.as_secs());
         Problem::new(Code::BODY_TOO_SLOW, detail)
@@ -153,9 +141,7 @@ fn invalid_query(error: QueryRejection) -> Problem {
     let message = text.rsplit(": ").next().unwrap_or_default().to_owned();
     let field = field_in_message(&message).or_else(|| {
         let piece = text.rsplit(": ").nth(1);
-        piece
-            .filter(|piece| !piece.contains(' '))
-            .map(str::to_owned)
+        piece.filter(|piece| !piece.contains(' ')).map(str::to_owned)
     });
     let problem = Problem::new(Code::QUERY_INVALID, message);
     match field {
@@ -202,14 +188,10 @@ pub fn idempotency_key(headers: &HeaderMap) -> Result<Option<&str>, Problem> {
         return Ok(None);
     };
     let text = value.to_str().unwrap_or_default();
-    let is_valid =
-        (1..=255).contains(&text.len()) && text.bytes().all(|byte| (0x20..0x7f).contains(&byte));
-    is_valid.then_some(Some(text)).ok_or_else(|| {
-        Problem::new(
-            Code::IDEMPOTENCY_KEY_INVALID,
-            "1 to 255 printable ASCII characters",
-        )
-    })
+    let is_valid = (1..=255).contains(&text.len()) && text.bytes().all(|byte| (0x20..0x7f).contains(&byte));
+    is_valid
+        .then_some(Some(text))
+        .ok_or_else(|| Problem::new(Code::IDEMPOTENCY_KEY_INVALID, "1 to 255 printable ASCII characters"))
 }
 
 /// The headers in which a client answers a challenge.

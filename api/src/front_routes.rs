@@ -42,9 +42,7 @@ impl AppState {
 
     /// As [`Self::forward`], for callers that render the error themselves.
     pub async fn try_forward(&self, request: Request) -> Result<Response, Problem> {
-        let client = self
-            .clients
-            .apparent(request.extensions(), request.headers());
+        let client = self.clients.apparent(request.extensions(), request.headers());
         let (front, is_write) = (self.front(), changes_views(&request));
         let response = front.cores.forward(request, client).await;
         if is_write {
@@ -83,24 +81,14 @@ enum SenderAtFront {
 }
 
 /// A route that a front answers with the response of a core node.
-pub(crate) fn forwarded(
-    state: &AppState,
-    handler: MethodRouter<AppState>,
-) -> MethodRouter<AppState> {
-    let forward = |State(state): State<AppState>, request, _: Next| async move {
-        state.forward(request).await
-    };
+pub(crate) fn forwarded(state: &AppState, handler: MethodRouter<AppState>) -> MethodRouter<AppState> {
+    let forward = |State(state): State<AppState>, request, _: Next| async move { state.forward(request).await };
     handler.layer(from_fn_with_state(state.clone(), forward))
 }
 
 /// A route of the sale or a cached one, with its guard.
-pub(crate) fn from_views(
-    guard: Arc<Guard>,
-    handler: MethodRouter<AppState>,
-) -> MethodRouter<AppState> {
-    let run = |State(guard): State<Arc<Guard>>, request, next: Next| async move {
-        answer(&guard, request, next).await
-    };
+pub(crate) fn from_views(guard: Arc<Guard>, handler: MethodRouter<AppState>) -> MethodRouter<AppState> {
+    let run = |State(guard): State<Arc<Guard>>, request, next: Next| async move { answer(&guard, request, next).await };
     handler.layer(from_fn_with_state(guard, run))
 }
 
@@ -112,9 +100,7 @@ pub(crate) async fn answer(guard: &Guard, request: Request, endpoint: impl Endpo
         Some(SenderAtFront::Buyer(buyer)) => Some(buyer),
         Some(SenderAtFront::Unverified) | None => None,
     };
-    guard
-        .answer(request, buyer, OrForward { guard, endpoint })
-        .await
+    guard.answer(request, buyer, OrForward { guard, endpoint }).await
 }
 
 /// An endpoint whose requests go to a core node if the views cannot answer them.
@@ -136,8 +122,7 @@ impl<E: Endpoint> Endpoint for OrForward<'_, E> {
         }
         let (is_read, is_write) = (request.method().is_safe(), changes_views(&request));
         // A stream would stay at the core node.
-        if is_read && !accepts_events(request.headers()) && front.writes.claim_read(Instant::now())
-        {
+        if is_read && !accepts_events(request.headers()) && front.writes.claim_read(Instant::now()) {
             return Box::pin(state.try_forward(request)).await;
         }
         let (parts, body) = request.into_parts();

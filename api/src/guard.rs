@@ -152,10 +152,7 @@ impl Guard {
                     Box::pin(self.admit_body(&mut request)).await?
                 };
                 let has_archives = !self.state.is_front();
-                match self
-                    .scope
-                    .filter(|_| has_archives && self.has_method(request.method()))
-                {
+                match self.scope.filter(|_| has_archives && self.has_method(request.method())) {
                     Some(scope) => scope.run(state, request, endpoint).await,
                     None => endpoint.call(request).await,
                 }
@@ -207,8 +204,7 @@ impl Guard {
         running.house = self.check_domain(request)?;
         self.check_access(request, buyer, &running.id)?;
         let is_closed = || read_catalogue(&*self.state.backend, Catalogue::is_closed);
-        self.while_closed
-            .check(request.extensions().get(), is_closed)?;
+        self.while_closed.check(request.extensions().get(), is_closed)?;
         let budget = self.count_request(request, running.started)?;
         if request.method() == Method::POST {
             extract::idempotency_key(request.headers())?;
@@ -229,18 +225,14 @@ impl Guard {
         if self.domain == DomainRule::Absent {
             return Err(absent_route());
         }
-        request
-            .extensions_mut()
-            .insert::<Arc<Domain>>(domain.clone());
+        request.extensions_mut().insert::<Arc<Domain>>(domain.clone());
         Ok(Some(domain.house))
     }
 
     /// `false` if a front has to leave the request to a core node. Its cache has only what a core node has checked.
     async fn check_house(&self, house: HouseId, id: &str) -> Result<bool, Problem> {
         match self.domain.check(&self.state, house, id).await {
-            Err(problem) if problem.code() == Code::NO_REPLICA && self.state.is_front() => {
-                Ok(self.is_cached)
-            }
+            Err(problem) if problem.code() == Code::NO_REPLICA && self.state.is_front() => Ok(self.is_cached),
             checked => checked.map(|()| true),
         }
     }
@@ -280,11 +272,7 @@ impl Guard {
     }
 
     /// Counts the request towards its sender's budget.
-    fn count_request(
-        &self,
-        request: &Request,
-        started: Instant,
-    ) -> Result<Option<Budget>, Problem> {
+    fn count_request(&self, request: &Request, started: Instant) -> Result<Option<Budget>, Problem> {
         let identified = match (request.extensions().get::<Caller>(), self.access) {
             (Some(caller), _) => Some(sender_of(caller)),
             (None, Access::DevelopmentOnly) => return Ok(None),
@@ -319,12 +307,7 @@ impl Guard {
 
     /// Authenticates the caller where the access rule asks for a role, and leaves the caller to the handler's
     /// extractors.
-    fn check_access(
-        &self,
-        request: &mut Request,
-        buyer: Option<Caller>,
-        id: &HeaderValue,
-    ) -> Result<(), Problem> {
+    fn check_access(&self, request: &mut Request, buyer: Option<Caller>, id: &HeaderValue) -> Result<(), Problem> {
         let Access::Roles(roles) = self.access else {
             return Ok(());
         };
@@ -420,11 +403,7 @@ fn token_number(token: &str) -> u128 {
 }
 
 /// Writes the document of a refusal: the handler's, or the router's own status 405.
-fn render_problem(
-    state: &AppState,
-    answered: Result<Response, Problem>,
-    id: &HeaderValue,
-) -> Response {
+fn render_problem(state: &AppState, answered: Result<Response, Problem>, id: &HeaderValue) -> Response {
     let (problem, allow) = match answered {
         Ok(mut response) if response.status() == StatusCode::METHOD_NOT_ALLOWED => (
             Problem::new(Code::METHOD_NOT_ALLOWED, "see the Allow header"),

@@ -19,11 +19,7 @@ use serde_json::Value;
 use crate::{AppState, extract};
 
 /// The middleware. It runs inside the guard, which has authenticated the caller and admitted the body.
-pub async fn run(
-    State(state): State<AppState>,
-    request: Request,
-    next: Next,
-) -> Result<Response, Problem> {
+pub async fn run(State(state): State<AppState>, request: Request, next: Next) -> Result<Response, Problem> {
     let key = extract::idempotency_key(request.headers())?.map(str::to_owned);
     let caller = request.extensions().get::<Caller>().copied();
     let query = request.uri().query().unwrap_or_default();
@@ -68,10 +64,7 @@ async fn binding(
     let house = house.map_or(&[][..], |house| house.as_bytes());
     Ok(KeyBinding {
         caller: hash(&secret, &[&caller.person.0.to_be_bytes()]),
-        key: hash(
-            &secret,
-            &[parts.uri.path().as_bytes(), house, key.as_bytes()],
-        ),
+        key: hash(&secret, &[parts.uri.path().as_bytes(), house, key.as_bytes()]),
         request,
         at: state.backend.now(),
     })

@@ -44,11 +44,7 @@ impl OfficeThreads {
 }
 
 /// The middleware. It runs inside the guard, which has authenticated the caller and counted the request.
-pub(crate) async fn run(
-    State(threads): State<OfficeThreads>,
-    request: Request,
-    next: Next,
-) -> Response {
+pub(crate) async fn run(State(threads): State<OfficeThreads>, request: Request, next: Next) -> Response {
     let caller = request.extensions().get::<Caller>();
     if caller.is_some_and(|caller| caller.role != Role::Buyer) {
         threads.answer(request, next).await

@@ -76,12 +76,8 @@ fn add_references(value: &Value, schemas: &Value, found: &mut BTreeSet<String>) 
                 add_references(&schemas[name], schemas, found);
             }
         }
-        Value::Array(items) => items
-            .iter()
-            .for_each(|item| add_references(item, schemas, found)),
-        Value::Object(fields) => fields
-            .values()
-            .for_each(|field| add_references(field, schemas, found)),
+        Value::Array(items) => items.iter().for_each(|item| add_references(item, schemas, found)),
+        Value::Object(fields) => fields.values().for_each(|field| add_references(field, schemas, found)),
         Value::Null | Value::Bool(_) | Value::Number(_) => {}
     }
 }

@@ -108,9 +108,7 @@ impl PublicCache {
             return Ok(response);
         }
         let slow = |_| Problem::new(Code::OVERLOADED, "this node is busy; try again shortly");
-        let _fetching = timeout(WAIT_MAX, slot.fetching.lock())
-            .await
-            .map_err(slow)?;
+        let _fetching = timeout(WAIT_MAX, slot.fetching.lock()).await.map_err(slow)?;
         if let Some(response) = slot.fresh() {
             return Ok(response);
         }
@@ -135,11 +133,7 @@ impl PublicCache {
     }
 
     /// Drops the less recently used half of the slots until there is room. `None` if running requests have all of it.
-    fn reserve(
-        &self,
-        slots: &mut BTreeMap<Key, (Instant, Arc<Slot>)>,
-        bytes: usize,
-    ) -> Option<OwnedSemaphorePermit> {
+    fn reserve(&self, slots: &mut BTreeMap<Key, (Instant, Arc<Slot>)>, bytes: usize) -> Option<OwnedSemaphorePermit> {
         let bytes = u32::try_from(bytes).ok()?;
         loop {
             if let Ok(memory) = self.memory.clone().try_acquire_many_owned(bytes) {
@@ -164,10 +158,7 @@ impl PublicCache {
         let broken = |_| Problem::new(Code::NOT_READY, "the answer was incomplete; try again");
         // A copy, because a buffer can be larger than its content.
         let bytes = Bytes::copy_from_slice(&to_bytes(body, length).await.map_err(broken)?);
-        let body = self.share(CountedBody {
-            bytes,
-            _memory: memory,
-        });
+        let body = self.share(CountedBody { bytes, _memory: memory });
         let mut headers = parts.headers.clone();
         // These describe the request that has fetched it.
         headers.remove(request_id::HEADER);
@@ -202,10 +193,7 @@ impl Key {
         let (target, headers) = (request.uri().path_and_query(), request.headers());
         let has_preference = headers.contains_key(header::ACCEPT_ENCODING);
         Self {
-            house: request
-                .extensions()
-                .get::<Arc<Domain>>()
-                .map(|domain| domain.house),
+            house: request.extensions().get::<Arc<Domain>>().map(|domain| domain.house),
             target: target.map_or("", |target| target.as_str()).to_owned(),
             accepts_gzip: has_preference.then(|| gzip::is_accepted(headers)),
         }
@@ -225,9 +213,7 @@ impl Slot {
 /// A GET with only the key of a request, and the headers that limits and logs need.
 fn anonymous(mut request: Request) -> Request {
     let Key {
-        house,
-        accepts_gzip,
-        ..
+        house, accepts_gzip, ..
     } = Key::of(&request);
     let mut headers = identifying_headers(request.headers());
     if let Some(host) = house.and(request.headers().get(header::HOST)) {
@@ -251,8 +237,7 @@ fn lifetime(response: &Response) -> Option<Duration> {
         FILE_MAX_AGE_S_MIN.. => FILE_LIFETIME_S,
         max_age_s => OTHER_LIFETIME_S.min(max_age_s),
     };
-    let is_shared =
-        response.status() == StatusCode::OK && !headers.contains_key(header::SET_COOKIE);
+    let is_shared = response.status() == StatusCode::OK && !headers.contains_key(header::SET_COOKIE);
     is_shared.then(|| Duration::from_secs(seconds))
 }
 

@@ -32,9 +32,7 @@ impl RequestIds {
     pub fn of(&self, headers: &HeaderMap) -> HeaderValue {
         let is_valid = |id: &&HeaderValue| {
             let is_allowed = |byte: &u8| byte.is_ascii_alphanumeric() || b"-_.".contains(byte);
-            **id != catalogue::SETUP_ACTOR
-                && (1..=64).contains(&id.len())
-                && id.as_bytes().iter().all(is_allowed)
+            **id != catalogue::SETUP_ACTOR && (1..=64).contains(&id.len()) && id.as_bytes().iter().all(is_allowed)
         };
         if let Some(chosen) = headers.get(HEADER).filter(is_valid) {
             return chosen.clone();

@@ -86,13 +86,11 @@ impl Route {
             "a large body needs a signed-in caller, whose right is checked before it is read"
         );
         assert!(
-            !matches!(self.body.right, Some(BodyRight::Event(_)))
-                || matches!(self.scope, EventScope::Event),
+            !matches!(self.body.right, Some(BodyRight::Event(_))) || matches!(self.scope, EventScope::Event),
             "the right `Event` of a body needs `scope: Event`; use `AnyEvent`"
         );
         assert!(
-            !self.is_cached
-                || matches!((&self.method, self.access), (&Method::GET, Access::Public)),
+            !self.is_cached || matches!((&self.method, self.access), (&Method::GET, Access::Public)),
             "only a GET with `access: Public` can be `cached`"
         );
         assert!(

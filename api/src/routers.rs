@@ -52,8 +52,7 @@ pub fn router(state: AppState) -> Router {
 pub fn refusing_router(state: AppState, refusal: Problem) -> Router {
     let router = guarded(&state, probes());
     let guard = Arc::new(Guard::public(&state, "refused", LoadClass::Probe));
-    let refuse = axum::routing::any(move || std::future::ready(refusal))
-        .layer(from_fn_with_state(guard, guard::run));
+    let refuse = axum::routing::any(move || std::future::ready(refusal)).layer(from_fn_with_state(guard, guard::run));
     let router = router.fallback_service(refuse).with_state(state.clone());
     cors::allow(router, &state.config.allowed_origins)
 }
@@ -100,7 +99,6 @@ fn with_middleware(state: &AppState, route: &Route) -> MethodRouter<AppState> {
 
 /// Whether a route needs [`office_threads::run`]. Payments and scans do not wait for the back office.
 fn needs_office_threads(route: &Route) -> bool {
-    let admits_staff =
-        matches!(route.access, Access::Roles(roles) if roles.iter().any(|it| *it != Role::Buyer));
+    let admits_staff = matches!(route.access, Access::Roles(roles) if roles.iter().any(|it| *it != Role::Buyer));
     admits_staff && route.class != LoadClass::Pay && route.key != KeyRule::Ledger
 }

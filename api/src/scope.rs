@@ -139,8 +139,8 @@ impl Scope {
             Ok(response) => response.status(),
             Err(problem) => problem.code().status,
         };
-        let may_be_incomplete = status == StatusCode::NOT_FOUND
-            || (is_read && status.is_success() && live.has_archive());
+        let may_be_incomplete =
+            status == StatusCode::NOT_FOUND || (is_read && status.is_success() && live.has_archive());
         if may_be_incomplete && locate(live, subject).await?.is_some() {
             let detail = "the event has just been archived; try again";
             return Err(Problem::new(Code::NOT_READY, detail));
@@ -171,11 +171,7 @@ impl Scope {
         }
     }
 
-    async fn outside_path(
-        self,
-        live: &Context,
-        request: Request,
-    ) -> Result<(Request, Option<Subject>), Problem> {
+    async fn outside_path(self, live: &Context, request: Request) -> Result<(Request, Option<Subject>), Problem> {
         let (parts, mut body) = request.into_parts();
         let subject = match self {
             Self::Event(_) | Self::Order(_) | Self::Ticket(_) => None,

@@ -27,20 +27,13 @@ fn audit_entry(id: u128) -> AuditEntry {
 
 pub async fn commit(server: &TestServer, id: u128, command: CatalogueCommand) {
     let deadline = std::time::Duration::from_secs(1);
-    let proposed = server
-        .backend
-        .propose_catalogue(audit_entry(id), command, deadline);
+    let proposed = server.backend.propose_catalogue(audit_entry(id), command, deadline);
     let committed = proposed.await.expect("a backend in this process");
     committed.outcome.expect("a valid command");
 }
 
 /// Creates a key as `usher key create` does.
-pub async fn key(
-    server: &TestServer,
-    role: KeyRole,
-    number: u8,
-    change: impl FnOnce(&mut KeyRecord),
-) -> ApiKey {
+pub async fn key(server: &TestServer, role: KeyRole, number: u8, change: impl FnOnce(&mut KeyRecord)) -> ApiKey {
     let key = ApiKey::from_random(&[number; 40]);
     let mut record = KeyRecord {
         role,
@@ -58,10 +51,7 @@ pub async fn key(
     };
     change(&mut record);
     let record = Box::new(record);
-    let command = CatalogueCommand::CreateKey {
-        key: key.id,
-        record,
-    };
+    let command = CatalogueCommand::CreateKey { key: key.id, record };
     commit(server, u128::from(number), command).await;
     key
 }
@@ -69,9 +59,7 @@ pub async fn key(
 async fn call(server: &TestServer, method: &str, path: &str, token: &str) -> Answer {
     let path = path.replace("{id}", ABSENT).replace("{gateway}", "sandbox");
     let builder = request(method, &path, token);
-    server
-        .send(builder.body(Body::empty()).expect("a request"))
-        .await
+    server.send(builder.body(Body::empty()).expect("a request")).await
 }
 
 #[tokio::test]
@@ -101,10 +89,7 @@ async fn every_route_serves_the_roles_of_its_access_rule_and_refuses_all_others(
             let answer = call(&server, method, path, token).await;
             let (status, error) = (answer.status.as_u16(), answer.error());
             let what = format!("{method} {path} as {role}: {status} {error}");
-            let refused_role = error == "FORBIDDEN"
-                && answer.json()["detail"]
-                    .to_string()
-                    .contains("needs the role");
+            let refused_role = error == "FORBIDDEN" && answer.json()["detail"].to_string().contains("needs the role");
             match access {
                 Access::Public | Access::DevelopmentOnly => {
                     assert!(!matches!(status, 401 | 403), "{what}");
@@ -215,30 +200,18 @@ async fn a_key_is_accepted_until_it_expires_or_is_revoked_and_only_unchanged() {
         wrong_id.text(),
         expiring.text().replace("usher_", "usher_x"),
     ] {
-        server
-            .send(set_rate(&wrong))
-            .await
-            .refused(401, "UNAUTHENTICATED");
+        server.send(set_rate(&wrong)).await.refused(401, "UNAUTHENTICATED");
     }
     server.backend.advance(60_001);
     let expired = server.send(set_rate(&expiring.text())).await;
-    assert_eq!(
-        expired.refused(401, "UNAUTHENTICATED")["detail"],
-        "the key has expired"
-    );
+    assert_eq!(expired.refused(401, "UNAUTHENTICATED")["detail"], "the key has expired");
 
     let leaked = key(&server, KeyRole::Operator, 2, |_| ()).await;
-    server
-        .send(set_rate(&leaked.text()))
-        .await
-        .refused(409, "QUEUE_NONE");
+    server.send(set_rate(&leaked.text())).await.refused(409, "QUEUE_NONE");
     let (key, at) = (leaked.id, server.backend.now());
     commit(&server, 99, CatalogueCommand::RevokeKey { key, at }).await;
     let revoked = server.send(set_rate(&leaked.text())).await;
-    assert_eq!(
-        revoked.refused(401, "UNAUTHENTICATED")["detail"],
-        "the key was revoked"
-    );
+    assert_eq!(revoked.refused(401, "UNAUTHENTICATED")["detail"], "the key was revoked");
 
     let metrics = server.metrics().await;
     for line in [
@@ -273,10 +246,7 @@ async fn requests_with_wrong_keys_are_limited_and_those_with_valid_keys_are_not(
 #[tokio::test]
 async fn a_key_for_one_event_is_refused_at_others_and_keys_of_one_name_share_their_events() {
     let server = TestServer::start().await;
-    let organizer = key(&server, KeyRole::Organizer, 1, |r| {
-        r.name = "box office".to_owned()
-    })
-    .await;
+    let organizer = key(&server, KeyRole::Organizer, 1, |r| r.name = "box office".to_owned()).await;
     let create = |token: &str| with_json("POST", "/api/v1/events", token, &example());
     let made = server.send(create(&organizer.text())).await.expect(201);
     let own = made["event_id"].as_str().expect("an id").to_owned();
@@ -291,29 +261,17 @@ async fn a_key_for_one_event_is_refused_at_others_and_keys_of_one_name_share_the
         .await
         .refused(403, "FORBIDDEN");
     // Another key with the same name has the same holder.
-    let second = key(&server, KeyRole::Organizer, 2, |r| {
-        r.name = "box office".to_owned()
-    })
-    .await;
+    let second = key(&server, KeyRole::Organizer, 2, |r| r.name = "box office".to_owned()).await;
     server.send(open(&own, &second.text())).await.expect(200);
 
     let bound = catalogue::text::parse_event(&other).map(|event| EventId(event.0));
-    let for_other = key(&server, KeyRole::Organizer, 3, |record| {
-        record.event = bound
-    })
-    .await;
-    server
-        .send(open(&other, &for_other.text()))
-        .await
-        .expect(200);
+    let for_other = key(&server, KeyRole::Organizer, 3, |record| record.event = bound).await;
+    server.send(open(&other, &for_other.text())).await.expect(200);
     server
         .send(open(&own, &for_other.text()))
         .await
         .refused(403, "FORBIDDEN");
-    server
-        .send(create(&for_other.text()))
-        .await
-        .refused(403, "FORBIDDEN");
+    server.send(create(&for_other.text())).await.refused(403, "FORBIDDEN");
 
     // A gate key for one event reads the tickets of that event only.
     let ann = server.token("ann", "buyer").await;
@@ -325,14 +283,8 @@ async fn a_key_for_one_event_is_refused_at_others_and_keys_of_one_name_share_the
         .text();
     let read_only = key(&server, KeyRole::ReadOnly, 6, |_| ()).await.text();
     server.get(&ticket, &gate).await.expect(200);
-    server
-        .get(&ticket, &gate_of_other)
-        .await
-        .refused(404, "TICKET_UNKNOWN");
-    server
-        .get(&ticket, &read_only)
-        .await
-        .refused(403, "FORBIDDEN");
+    server.get(&ticket, &gate_of_other).await.refused(404, "TICKET_UNKNOWN");
+    server.get(&ticket, &read_only).await.refused(403, "FORBIDDEN");
     server.get(&order, &read_only).await.expect(200);
     server.get(&order, &gate).await.refused(403, "FORBIDDEN");
 }
@@ -351,44 +303,25 @@ async fn each_change_by_an_organizer_has_one_audit_log_entry_with_actor_and_requ
     let event = made["event_id"].as_str().expect("an id").to_owned();
     let sale = format!("/api/v1/events/{event}/sale");
     let change = |action: &str| with_json("PATCH", &sale, &olga, &json!({ "action": action }));
-    server
-        .send(with_id(change("open"), "opened"))
-        .await
-        .expect(200);
+    server.send(with_id(change("open"), "opened")).await.expect(200);
     // Nothing changes, so there is no entry. No client can pose as the setup.
     let again = server.send(with_id(change("open"), "setup")).await;
     assert_ne!(again.header("x-request-id"), "setup");
     again.expect(200);
-    server
-        .send(with_id(change("pause"), "paused"))
-        .await
-        .expect(200);
-    server
-        .send(with_id(change("resume"), "resumed"))
-        .await
-        .expect(200);
+    server.send(with_id(change("pause"), "paused")).await.expect(200);
+    server.send(with_id(change("resume"), "resumed")).await.expect(200);
     let ann = server.token("ann", "buyer").await;
     let path = server.reserve(&event, &ann, ["A-1-2"]).await;
     let (order, refund) = (order_id(&path), format!("{path}/refund"));
     let refund = || with_json("POST", &refund, &olga, &Value::Null);
-    server
-        .send(with_id(refund(), "early"))
-        .await
-        .refused(409, "NOT_PAID");
+    server.send(with_id(refund(), "early")).await.refused(409, "NOT_PAID");
     server.pay(&path, &ann).await.expect(200);
     server.send(with_id(refund(), "refunded")).await.expect(202);
     server.send(with_id(refund(), "repeated")).await.expect(202);
 
     let (_, catalogue, _) = server.backend.copy();
-    let entries: Vec<_> = catalogue
-        .audit_log()
-        .records()
-        .map(|record| &record.entry)
-        .collect();
-    let lines: Vec<_> = entries
-        .iter()
-        .map(|entry| (&*entry.request, &*entry.action))
-        .collect();
+    let entries: Vec<_> = catalogue.audit_log().records().map(|record| &record.entry).collect();
+    let lines: Vec<_> = entries.iter().map(|entry| (&*entry.request, &*entry.action)).collect();
     assert_eq!(
         lines,
         [
@@ -408,10 +341,6 @@ async fn each_change_by_an_organizer_has_one_audit_log_entry_with_actor_and_requ
             id: olga.0,
             role: role.clone()
         }));
-    let times: Vec<_> = catalogue
-        .audit_log()
-        .records()
-        .map(|record| record.at)
-        .collect();
+    let times: Vec<_> = catalogue.audit_log().records().map(|record| record.at).collect();
     assert!(times[0] > Timestamp(0) && times.is_sorted());
 }

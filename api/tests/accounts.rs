@@ -47,16 +47,10 @@ async fn a_person_signs_in_with_a_code_buys_and_reads_and_erases_their_data() {
 
     // Another spelling of the address is the same person, with the same order.
     let again = sign_in(&server, "ann.smith@EXAMPLE.org").await;
-    let path = format!(
-        "/api/v1/orders/{}",
-        order["order_id"].as_str().expect("an id")
-    );
+    let path = format!("/api/v1/orders/{}", order["order_id"].as_str().expect("an id"));
     server.get(&path, token(&again)).await.expect(200);
     let bob = sign_in(&server, "bob@example.org").await;
-    server
-        .get(&path, token(&bob))
-        .await
-        .refused(404, "ORDER_UNKNOWN");
+    server.get(&path, token(&bob)).await.refused(404, "ORDER_UNKNOWN");
 
     let change = json!({"name": " Ann <b>Smith</b> ", "language": "de", "news_consent": true});
     let changed = with_json("PATCH", ME, token(&ann), &change);
@@ -71,15 +65,9 @@ async fn a_person_signs_in_with_a_code_buys_and_reads_and_erases_their_data() {
     assert_eq!(data["sessions"].as_array().map(Vec::len), Some(2));
 
     assert_eq!(server.delete(ME, token(&ann)).await.status, 204);
-    server
-        .get(ME, token(&ann))
-        .await
-        .refused(401, "UNAUTHENTICATED");
+    server.get(ME, token(&ann)).await.refused(401, "UNAUTHENTICATED");
     let renewal = json!({"renewal_token": again["renewal_token"]});
-    server
-        .post(RENEWALS, "", renewal)
-        .await
-        .refused(401, "SESSION_OVER");
+    server.post(RENEWALS, "", renewal).await.refused(401, "SESSION_OVER");
     server.get(ME, token(&bob)).await.expect(200);
 }
 
@@ -128,27 +116,15 @@ async fn a_code_is_refused_when_it_is_wrong_used_expired_or_tried_too_often() {
 async fn repeated_requests_send_one_mail_and_start_one_session() {
     let server = TestServer::start().await;
     let email = json!({"email": "ann@example.org"});
-    let first = server
-        .keyed(CODES, "", "k1", email.clone())
-        .await
-        .expect(202);
-    let again = server
-        .keyed(CODES, "", "k1", email.clone())
-        .await
-        .expect(202);
+    let first = server.keyed(CODES, "", "k1", email.clone()).await.expect(202);
+    let again = server.keyed(CODES, "", "k1", email.clone()).await.expect(202);
     assert_eq!(first, again);
     let mails = server.get("/dev/mails", "").await.expect(200);
     assert_eq!(mails["mails"].as_array().map(Vec::len), Some(1));
     let code = &mails["mails"][0]["subject"].as_str().expect("a mail")[..6];
     let enter = json!({"sign_in_id": first["sign_in_id"], "code": code});
-    let session = server
-        .keyed(SESSIONS, "", "k2", enter.clone())
-        .await
-        .expect(201);
-    let again = server
-        .keyed(SESSIONS, "", "k2", enter.clone())
-        .await
-        .expect(201);
+    let session = server.keyed(SESSIONS, "", "k2", enter.clone()).await.expect(201);
+    let again = server.keyed(SESSIONS, "", "k2", enter.clone()).await.expect(201);
     assert_eq!(session["renewal_token"], again["renewal_token"]);
     server
         .keyed(SESSIONS, "", "k3", enter)
@@ -180,10 +156,7 @@ async fn known_and_unknown_addresses_get_the_same_answer_and_a_limited_number_of
     };
     let request = |email: &str| server.post(CODES, "", json!({"email": email}));
     let known = fields(request("known@example.org").await.expect(202));
-    assert_eq!(
-        known,
-        fields(request("unknown@example.org").await.expect(202))
-    );
+    assert_eq!(known, fields(request("unknown@example.org").await.expect(202)));
     for _ in 1..CODES_PER_PERSON_MAX {
         request("unknown@example.org").await.expect(202);
     }
@@ -199,10 +172,7 @@ async fn known_and_unknown_addresses_get_the_same_answer_and_a_limited_number_of
             json!({"email": "a@example.org", "return_to": "//evil.example"}),
         ),
     ] {
-        let problem = server
-            .post(CODES, "", body)
-            .await
-            .refused(422, "FIELD_INVALID");
+        let problem = server.post(CODES, "", body).await.refused(422, "FIELD_INVALID");
         assert_eq!(problem["field"], field);
     }
 }
@@ -212,18 +182,9 @@ async fn a_session_gives_short_tokens_until_it_is_ended_or_expires() {
     let server = TestServer::start().await;
     let session = sign_in(&server, "ann@example.org").await;
     let other = sign_in(&server, "ann@example.org").await;
-    let renew = |session: &Value| {
-        server.post(
-            RENEWALS,
-            "",
-            json!({"renewal_token": session["renewal_token"]}),
-        )
-    };
+    let renew = |session: &Value| server.post(RENEWALS, "", json!({"renewal_token": session["renewal_token"]}));
     server.backend.advance(sale::accounts::TOKEN_MS);
-    server
-        .get(ME, token(&session))
-        .await
-        .refused(401, "UNAUTHENTICATED");
+    server.get(ME, token(&session)).await.refused(401, "UNAUTHENTICATED");
     let renewed = renew(&session).await.expect(200);
     server.get(ME, token(&renewed)).await.expect(200);
     server
@@ -231,33 +192,19 @@ async fn a_session_gives_short_tokens_until_it_is_ended_or_expires() {
         .await
         .refused(401, "UNAUTHENTICATED");
 
-    assert_eq!(
-        server
-            .delete("/api/v1/me/session", token(&renewed))
-            .await
-            .status,
-        204
-    );
+    assert_eq!(server.delete("/api/v1/me/session", token(&renewed)).await.status, 204);
     renew(&session).await.refused(401, "SESSION_OVER");
     let event = server.event(|_| ()).await;
     let seat = json!({"event_id": event, "best_available": {"count": 1}});
     for refused in [
-        server
-            .post("/api/v1/seats/reserve", token(&renewed), seat)
-            .await,
+        server.post("/api/v1/seats/reserve", token(&renewed), seat).await,
         server.get("/api/v1/tickets", token(&renewed)).await,
         server.delete("/api/v1/me/sessions", token(&renewed)).await,
     ] {
         refused.refused(401, "UNAUTHENTICATED");
     }
     let renewed = renew(&other).await.expect(200);
-    assert_eq!(
-        server
-            .delete("/api/v1/me/sessions", token(&renewed))
-            .await
-            .status,
-        204
-    );
+    assert_eq!(server.delete("/api/v1/me/sessions", token(&renewed)).await.status, 204);
     renew(&other).await.refused(401, "SESSION_OVER");
 
     let last = sign_in(&server, "ann@example.org").await;
@@ -276,10 +223,7 @@ async fn staff_roles_need_to_be_given_and_codes_need_a_mail_server() {
     let server = TestServer::start().await;
     let (id, code) = code_for(&server, "olga@example.org").await;
     let enter = json!({"sign_in_id": id, "code": code, "role": "organizer"});
-    server
-        .post(SESSIONS, "", enter.clone())
-        .await
-        .refused(403, "FORBIDDEN");
+    server.post(SESSIONS, "", enter.clone()).await.refused(403, "FORBIDDEN");
     let address = people::address::Address::parse("olga@example.org").expect("an address");
     let command = people::PeopleCommand::SetRoles {
         person: server.state.config.people.person_id(&address),
@@ -289,11 +233,7 @@ async fn staff_roles_need_to_be_given_and_codes_need_a_mail_server() {
             .seal_profile(&Profile::new(address.to_string(), Language::EN)),
     };
     let deadline = std::time::Duration::from_secs(1);
-    let given = server
-        .context
-        .backend
-        .propose_people(None, command, deadline)
-        .await;
+    let given = server.context.backend.propose_people(None, command, deadline).await;
     given
         .expect("a backend in this process")
         .outcome
@@ -301,17 +241,11 @@ async fn staff_roles_need_to_be_given_and_codes_need_a_mail_server() {
     // The refusal has not used up the code.
     let olga = server.post(SESSIONS, "", enter).await.expect(201);
     server
-        .post(
-            "/api/v1/events",
-            token(&olga),
-            test_server::server::example(),
-        )
+        .post("/api/v1/events", token(&olga), test_server::server::example())
         .await
         .expect(201);
 
     let server = TestServer::with_config(|config| config.shop.sends_mail = false).await;
-    let refused = server
-        .post(CODES, "", json!({"email": "ann@example.org"}))
-        .await;
+    let refused = server.post(CODES, "", json!({"email": "ann@example.org"})).await;
     refused.refused(404, "SIGN_IN_UNAVAILABLE");
 }

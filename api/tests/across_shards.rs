@@ -66,29 +66,17 @@ fn buyer(server: &TestServer, order: &Value) -> Claimant {
 }
 
 /// Buys seats and offers their tickets to Ben. Returns the path of the order, and the tickets.
-async fn offered(
-    server: &TestServer,
-    event: &str,
-    giver: &str,
-    seats: &[&str],
-) -> (String, Vec<String>) {
+async fn offered(server: &TestServer, event: &str, giver: &str, seats: &[&str]) -> (String, Vec<String>) {
     let (order, tickets) = server.buy(event, giver, seats).await;
     let offer = json!({"ticket_ids": tickets, "email": BEN});
-    server
-        .post("/api/v1/ticket-offers", giver, offer)
-        .await
-        .expect(204);
+    server.post("/api/v1/ticket-offers", giver, offer).await.expect(204);
     (order, tickets)
 }
 
 async fn accept(server: &TestServer, ben: &str, tickets: &[String]) -> Answer {
     let tickets: Value = tickets.iter().map(|id| json!({"ticket_id": id})).collect();
     server
-        .post(
-            "/api/v1/ticket-offers/accept",
-            ben,
-            json!({"tickets": tickets}),
-        )
+        .post("/api/v1/ticket-offers/accept", ben, json!({"tickets": tickets}))
         .await
 }
 
@@ -111,14 +99,8 @@ async fn the_first_order_chooses_the_home_and_a_repeated_request_finds_it() {
         let first = reserve("first", others[0].0).await.expect(201);
         let second = reserve("second", others[1].0).await.expect(201);
         assert_eq!([home(&first), home(&second)], [others[0].1.shard; 2]);
-        assert_eq!(
-            id(&reserve("first", others[0].0).await.expect(201)),
-            id(&first)
-        );
-        assert_eq!(
-            id(&reserve("second", others[1].0).await.expect(201)),
-            id(&second)
-        );
+        assert_eq!(id(&reserve("first", others[0].0).await.expect(201)), id(&first));
+        assert_eq!(id(&reserve("second", others[1].0).await.expect(201)), id(&second));
         let reused = reserve("first", others[1].0).await;
         reused.refused(422, "IDEMPOTENCY_KEY_REUSED");
     }
@@ -130,10 +112,7 @@ async fn best_available_prefers_the_home_among_equal_seats() {
     let ann = server.token("ann", "buyer").await;
     for section in SECTIONS {
         let (event, _) = event(&server, 4).await;
-        server
-            .post(RESERVE, &ann, seat(&event, section, 1))
-            .await
-            .expect(201);
+        server.post(RESERVE, &ann, seat(&event, section, 1)).await.expect(201);
         let best = json!({"event_id": event, "best_available": {"count": 1}});
         let order = server.post(RESERVE, &ann, best).await.expect(201);
         assert_eq!(order["seats"][0]["seat_id"], format!("{section}-1-5"));
@@ -169,9 +148,7 @@ async fn an_earlier_event_keeps_hashed_homes_and_gains_the_features_with_the_upg
     let [others @ .., waiting_list] = [
         server.post(&format!("{own}/vouchers"), &olga, code).await,
         server.post(ORDERS, &olga, seat(&event, "B", 9)).await,
-        server
-            .keyed(&format!("{own}/guest-list"), &olga, "k", guests)
-            .await,
+        server.keyed(&format!("{own}/guest-list"), &olga, "k", guests).await,
         server.post(&moving, &olga, moved).await,
         server.patch(&own, &olga, resale).await,
         server.post(&format!("{own}/standby"), &ann, wish).await,
@@ -203,22 +180,13 @@ async fn the_limit_of_a_person_counts_bought_and_received_tickets_of_all_shards(
         }
         let mut offers = Vec::new();
         for section in SECTIONS {
-            let giver = server
-                .sign_in(&format!("{section}.{has_bought}@example.org"))
-                .await;
-            offers.push(
-                offered(&server, &event, &giver, &[&format!("{section}-1-1")])
-                    .await
-                    .1,
-            );
+            let giver = server.sign_in(&format!("{section}.{has_bought}@example.org")).await;
+            offers.push(offered(&server, &event, &giver, &[&format!("{section}-1-1")]).await.1);
         }
         let answers = join_all(offers.iter().map(|it| accept(&server, &ben, it))).await;
         let refused = answers.iter().filter(|it| it.status != 204);
         let errors: Vec<_> = refused.map(Answer::error).collect();
-        assert_eq!(
-            errors,
-            vec!["ALLOWANCE_EXCEEDED"; if has_bought { 3 } else { 1 }]
-        );
+        assert_eq!(errors, vec!["ALLOWANCE_EXCEEDED"; if has_bought { 3 } else { 1 }]);
         for section in SECTIONS {
             let more = server.post(RESERVE, &ben, seat(&event, section, 1)).await;
             more.refused(403, "ALLOWANCE_EXCEEDED");
@@ -247,10 +215,7 @@ async fn the_limit_of_a_card_counts_simultaneous_payments_in_all_shards() {
 async fn tickets_of_several_shards_are_accepted_all_or_none() {
     let server = TestServer::start().await;
     let (event, _) = event(&server, 3).await;
-    let (ann, ben) = (
-        server.sign_in("ann@example.org").await,
-        server.sign_in(BEN).await,
-    );
+    let (ann, ben) = (server.sign_in("ann@example.org").await, server.sign_in(BEN).await);
     let own = server.post(RESERVE, &ben, seat(&event, "B", 1)).await;
     let hold = format!("/api/v1/orders/{}/hold", id(&own.expect(201)));
     let (_, tickets) = offered(&server, &event, &ann, &["A-1-1", "B-1-1", "C-1-1"]).await;
@@ -272,10 +237,7 @@ async fn tickets_of_several_shards_are_accepted_all_or_none() {
 async fn a_ticket_is_either_returned_or_transferred() {
     let server = Placement::SeveralShards.server().await;
     let (event, _) = event(&server, 9).await;
-    let (ann, ben) = (
-        server.sign_in("ann@example.org").await,
-        server.sign_in(BEN).await,
-    );
+    let (ann, ben) = (server.sign_in("ann@example.org").await, server.sign_in(BEN).await);
     let wait = async |steps| {
         for _ in 0..steps {
             tokio::task::yield_now().await;
@@ -284,8 +246,7 @@ async fn a_ticket_is_either_returned_or_transferred() {
     };
     let mut outcomes = BTreeSet::new();
     for round in 0..9 {
-        let (order, tickets) =
-            offered(&server, &event, &ann, &[&format!("A-1-{}", round + 1)]).await;
+        let (order, tickets) = offered(&server, &event, &ann, &[&format!("A-1-{}", round + 1)]).await;
         assert_ne!(
             home(&server.get(&order, &ann).await.expect(200)),
             text::parse_ticket(&tickets[0]).expect("an id").shard()
@@ -303,10 +264,7 @@ async fn a_ticket_is_either_returned_or_transferred() {
         };
         assert_eq!(ticket(&server, &tickets[0], &ann).await["status"], status);
         let order = server.get(&order, &ann).await.expect(200);
-        assert_eq!(
-            order["money"]["returned"]["amount"].as_u64().unwrap_or(0),
-            refund
-        );
+        assert_eq!(order["money"]["returned"]["amount"].as_u64().unwrap_or(0), refund);
         outcomes.insert(status);
     }
     assert_eq!(outcomes.len(), 2, "{outcomes:?}");
@@ -317,10 +275,7 @@ async fn a_received_ticket_keeps_its_name_and_its_history_in_another_shard() {
     let server = TestServer::start().await;
     Index::install(&server);
     let (event, _) = event(&server, 2).await;
-    let (ann, ben) = (
-        server.sign_in("ann@example.org").await,
-        server.sign_in(BEN).await,
-    );
+    let (ann, ben) = (server.sign_in("ann@example.org").await, server.sign_in(BEN).await);
     let olga = server.token("olga", "organizer").await;
     server.buy(&event, &ann, ["A-1-1"]).await;
     let (order, tickets) = offered(&server, &event, &ann, &["B-1-1"]).await;
@@ -328,16 +283,10 @@ async fn a_received_ticket_keeps_its_name_and_its_history_in_another_shard() {
     accept(&server, &ben, &tickets).await.expect(204);
     let office = order.replace("/orders/", "/organizer/orders/");
     let names = json!({"names": ["Ben Holm"]});
-    server
-        .patch(&format!("{office}/names"), &olga, names)
-        .await
-        .expect(204);
+    server.patch(&format!("{office}/names"), &olga, names).await.expect(204);
     server.backend.advance(60_000);
     let moved = json!({"tickets": [{"ticket_id": tickets[0], "seat_id": "C-1-1"}]});
-    server
-        .post(&format!("{office}/move"), &olga, moved)
-        .await
-        .expect(200);
+    server.post(&format!("{office}/move"), &olga, moved).await.expect(200);
 
     let answers = server.get(&format!("{order}/answers"), &olga).await;
     assert_eq!(answers.expect(200)["tickets"][0]["name"], "Ben Holm");
@@ -368,13 +317,7 @@ async fn the_default_number_of_shards_follows_the_capacity_and_the_nodes() {
     });
     let group = |group: u32| {
         let voters = BTreeSet::from([1 + u64::from(group % 2)]);
-        (
-            group,
-            GroupPlacement {
-                voters,
-                leader: None,
-            },
-        )
+        (group, GroupPlacement { voters, leader: None })
     };
     let placement = CatalogueCommand::SetPlacement {
         expected: 0,
@@ -382,14 +325,8 @@ async fn the_default_number_of_shards_follows_the_capacity_and_the_nodes() {
         groups: (0..=SHARDS.into()).map(group).collect(),
     };
     for command in nodes.into_iter().chain([placement]) {
-        let changed = server
-            .backend
-            .propose_own_change(command, Duration::from_secs(1));
-        changed
-            .await
-            .expect("in this process")
-            .outcome
-            .expect("valid");
+        let changed = server.backend.propose_own_change(command, Duration::from_secs(1));
+        changed.await.expect("in this process").outcome.expect("valid");
     }
     for (capacity, shards) in [(7_996, 1), (8_000, 2), (200_000, 2), (200_004, 3)] {
         let section = |name| json!({"name": name, "capacity": capacity / 4, "price": 1000});
@@ -397,11 +334,7 @@ async fn the_default_number_of_shards_follows_the_capacity_and_the_nodes() {
             event["spread"] = Value::Null;
             event["sections"] = json!(["A", "B", "C", "D"].map(section));
         });
-        assert_eq!(
-            plan(&server, &event.await).shards().len(),
-            shards,
-            "{capacity}"
-        );
+        assert_eq!(plan(&server, &event.await).shards().len(), shards, "{capacity}");
     }
 }
 
@@ -459,8 +392,7 @@ async fn an_order_from_another_home_is_replaced_with_its_promo_code() {
     let ann = server.token("ann", "buyer").await;
     let ben = server.sign_in(BEN).await;
     let olga = server.token("olga", "organizer").await;
-    let code =
-        json!({"name": "Poster", "code": "POSTER", "tickets_each": 1, "discount": {"share": 2000}});
+    let code = json!({"name": "Poster", "code": "POSTER", "tickets_each": 1, "discount": {"share": 2000}});
     let codes = format!("/api/v1/events/{event}/vouchers");
     server.post(&codes, &olga, code).await.expect(201);
     server.buy(&event, &ben, ["B-1-1"]).await;
@@ -468,10 +400,7 @@ async fn an_order_from_another_home_is_replaced_with_its_promo_code() {
     want["voucher"] = json!("POSTER");
     let earlier = server.post(RESERVE, &ann, want).await.expect(201);
     let path = format!("/api/v1/orders/{}/buyer", id(&earlier));
-    let earlier = server
-        .post(&path, &ann, json!({"token": ben}))
-        .await
-        .expect(200);
+    let earlier = server.post(&path, &ann, json!({"token": ben})).await.expect(200);
 
     let mut want = seat(&event, "C", 5);
     want["replaces"] = json!(id(&earlier));

@@ -48,24 +48,17 @@ async fn a_ticket_belongs_to_the_friend_who_accepts_it(placement: Placement) {
     .await;
     let ann = server.sign_in("ann@example.org").await;
     let own = server.reserve(&event, &ann, ["A-1-2", "A-1-3"]).await;
-    let asked = server
-        .get(&format!("{own}/answers"), &ann)
-        .await
-        .expect(200);
+    let asked = server.get(&format!("{own}/answers"), &ann).await.expect(200);
     let name = asked["questions"][0]["id"].as_str().expect("an id");
     let names = json!({"tickets": [{name: "Ann"}, {name: "Ann's guest"}]});
-    server
-        .patch(&format!("{own}/answers"), &ann, names)
-        .await
-        .expect(200);
+    server.patch(&format!("{own}/answers"), &ann, names).await.expect(200);
     let paid = server.pay(&own, &ann).await;
     let paid = paid.expect(200);
     let id = paid["ticket_ids"][1].as_str().expect("an id");
     let before = ticket(&server, id, &ann).await;
 
     // Capitals make no difference.
-    let offer =
-        json!({"ticket_ids": [id], "email": "BEN@example.org", "words": "See you at seven!"});
+    let offer = json!({"ticket_ids": [id], "email": "BEN@example.org", "words": "See you at seven!"});
     assert_eq!(server.post(OFFERS, &ann, offer.clone()).await.status, 204);
     let other = json!({"ticket_ids": [id], "email": "cleo@example.org"});
     let refused = server.post(OFFERS, &ann, other).await;
@@ -75,10 +68,7 @@ async fn a_ticket_belongs_to_the_friend_who_accepts_it(placement: Placement) {
     assert_eq!(shown["code"], before["code"], "it is still hers");
     let mails = server.get("/dev/mails", "").await.expect(200);
     let mail = mails["mails"][0].to_string();
-    assert!(
-        mail.contains("See you at seven!") && mail.contains("Gala"),
-        "{mail}"
-    );
+    assert!(mail.contains("See you at seven!") && mail.contains("Gala"), "{mail}");
 
     let ben = server.sign_in("ben@example.org").await;
     let offers = server.get(OFFERS, &ben).await.expect(200);
@@ -92,17 +82,12 @@ async fn a_ticket_belongs_to_the_friend_who_accepts_it(placement: Placement) {
     let nameless = server.post(&accepting, &ben, accept(json!({}))).await;
     nameless.refused(422, "ANSWERS_MISSING");
     for _ in 0..2 {
-        let accepted = server
-            .post(&accepting, &ben, accept(json!({name: "Ben"})))
-            .await;
+        let accepted = server.post(&accepting, &ben, accept(json!({name: "Ben"}))).await;
         assert_eq!(accepted.status, 204, "{accepted:?}");
     }
 
     let now = ticket(&server, id, &ben).await;
-    assert_eq!(
-        (&now["status"], &now["revision"]),
-        (&json!("valid"), &json!(1))
-    );
+    assert_eq!((&now["status"], &now["revision"]), (&json!("valid"), &json!(1)));
     assert_ne!(now["code"], before["code"]);
     let earlier = ticket(&server, id, &ann).await;
     assert_eq!(earlier["status"], "passed_on");
@@ -110,24 +95,16 @@ async fn a_ticket_belongs_to_the_friend_who_accepts_it(placement: Placement) {
         [&earlier["code"], &earlier["short_code"], &earlier["token"]],
         [&json!(""); 3]
     );
-    let qr = server
-        .get(&format!("/api/v1/tickets/{id}/qr.svg"), &ann)
-        .await;
+    let qr = server.get(&format!("/api/v1/tickets/{id}/qr.svg"), &ann).await;
     qr.refused(409, "TICKET_PASSED_ON");
 
     // Everybody has the files of their own tickets, and nobody else has any.
-    for (person, mine, other) in [
-        (&ben, r"A\, Row 1\, Seat 3", "Seat 2"),
-        (&ann, "Seat 2", "Seat 3"),
-    ] {
+    for (person, mine, other) in [(&ben, r"A\, Row 1\, Seat 3", "Seat 2"), (&ann, "Seat 2", "Seat 3")] {
         let pdf = server.get(&format!("{own}/tickets.pdf"), person).await;
         assert_eq!(pdf.status, 200, "{pdf:?}");
         let calendar = server.get(&format!("{own}/event.ics"), person).await;
         let calendar = String::from_utf8_lossy(&calendar.bytes).replace("\r\n ", "");
-        assert!(
-            calendar.contains(mine) && !calendar.contains(other),
-            "{calendar}"
-        );
+        assert!(calendar.contains(mine) && !calendar.contains(other), "{calendar}");
     }
     for file in ["tickets.pdf", "event.ics"] {
         let refused = server.get(&format!("{own}/{file}"), &cleo).await;
@@ -137,14 +114,10 @@ async fn a_ticket_belongs_to_the_friend_who_accepts_it(placement: Placement) {
     let mut mails = mails["mails"].as_array().expect("a list").iter();
     let with_ticket = mails.find(|mail| {
         let to = mail["to"].as_str().unwrap_or_default();
-        to.eq_ignore_ascii_case("ben@example.org")
-            && mail["files"].to_string().contains("tickets.pdf")
+        to.eq_ignore_ascii_case("ben@example.org") && mail["files"].to_string().contains("tickets.pdf")
     });
     let text = with_ticket.expect("a mail with the ticket")["text"].to_string();
-    assert!(
-        text.contains("Seat 3") && !text.contains("Seat 2"),
-        "{text}"
-    );
+    assert!(text.contains("Seat 3") && !text.contains("Seat 2"), "{text}");
     assert!(!text.contains("€"), "what Ann has paid is her own: {text}");
 
     // Only the holder changes the name.
@@ -178,10 +151,7 @@ async fn a_ticket_belongs_to_the_friend_who_accepts_it(placement: Placement) {
     names.sort_unstable();
     assert_eq!(names, ["Ann", "Ben Ost"]);
     // Her friend has it, so Ann can neither return it nor offer it again.
-    server
-        .post(OFFERS, &ann, offer)
-        .await
-        .refused(409, "TICKET_PASSED_ON");
+    server.post(OFFERS, &ann, offer).await.refused(409, "TICKET_PASSED_ON");
 }
 
 in_both_placements!(an_offer_is_withdrawn_or_declined_and_personal_tickets_stay);
@@ -216,10 +186,7 @@ async fn an_offer_is_withdrawn_or_declined_and_personal_tickets_stay(placement: 
         ("email", json!({"email": "Ann@example.org"})),
         ("words", json!({"words": "two\nlines"})),
         ("ticket_ids", json!({"ticket_ids": []})),
-        (
-            "ticket_ids[1]",
-            json!({"ticket_ids": [tickets[0], tickets[0]]}),
-        ),
+        ("ticket_ids[1]", json!({"ticket_ids": [tickets[0], tickets[0]]})),
     ] {
         let mut request = offer.clone();
         for (name, value) in change.as_object().expect("fields") {
@@ -263,10 +230,7 @@ async fn buyers_return_tickets_for_the_stated_part_of_the_price(placement: Place
         let returned = server.post("/api/v1/returns", &ann, back(4_500)).await;
         assert_eq!(returned.expect(202)["status"], "paid");
     }
-    assert_eq!(
-        server.get(&order, &ann).await.expect(200)["price"]["amount"],
-        5_000
-    );
+    assert_eq!(server.get(&order, &ann).await.expect(200)["price"]["amount"], 5_000);
     let rest = json!({"ticket_ids": [tickets[1]], "refund": {"amount": 4500}});
     server.post("/api/v1/returns", &ann, rest).await.expect(202);
     becomes(&server, &order, &ann, "refunded").await;
@@ -302,17 +266,11 @@ async fn a_ticket_is_sold_on_and_valid_until_somebody_has_paid(placement: Placem
     let seats = format!("/api/v1/events/{event}/seats?section=A&consistency=linearizable");
     let is_free = async |free: bool| {
         let map = server.get(&seats, "").await.expect(200);
-        let state = map["sections"][0]["states"]
-            .as_str()
-            .expect("a map")
-            .get(1..2);
+        let state = map["sections"][0]["states"].as_str().expect("a map").get(1..2);
         assert_eq!(state, Some(if free { "A" } else { "S" }));
     };
     let shown = ticket(&server, &tickets[0], &ann).await;
-    assert_eq!(
-        shown["resale_refund"],
-        json!({"amount": 4500, "currency": "EUR"})
-    );
+    assert_eq!(shown["resale_refund"], json!({"amount": 4500, "currency": "EUR"}));
     let resales = "/api/v1/resales";
     let withdraw = format!("{resales}/withdraw");
     let offer = |amount: u64| json!({"ticket_ids": [tickets[0]], "refund": {"amount": amount}});
@@ -326,14 +284,8 @@ async fn a_ticket_is_sold_on_and_valid_until_somebody_has_paid(placement: Placem
         is_free(true).await;
     }
     let olga = server.token("olga", "organizer").await;
-    let home = server
-        .get("/api/v1/organizer/home", &olga)
-        .await
-        .expect(200);
-    let sold = [
-        &home["totals"]["tickets"],
-        &home["rows"][0]["gauges"][0]["sold"],
-    ];
+    let home = server.get("/api/v1/organizer/home", &olga).await.expect(200);
+    let sold = [&home["totals"]["tickets"], &home["rows"][0]["gauges"][0]["sold"]];
     assert_eq!(sold, [2, 2], "a listed ticket stays sold");
     let shown = ticket(&server, &tickets[0], &ann).await;
     assert_eq!(shown["resale"]["until"], "2999-01-01T18:00:00.000Z");
@@ -357,9 +309,7 @@ async fn a_ticket_is_sold_on_and_valid_until_somebody_has_paid(placement: Placem
     assert_eq!(shown["resale"]["reserved_until"], reserved["held_until"]);
     let id = reserved["order_id"].as_str().expect("an id");
     let method = json!({"payment_method": "pm_ok"});
-    let paid = server
-        .post(&format!("/api/v1/orders/{id}/pay"), &ben, method)
-        .await;
+    let paid = server.post(&format!("/api/v1/orders/{id}/pay"), &ben, method).await;
     let bought = paid.expect(200)["ticket_ids"][0].clone();
     let bought = ticket(&server, bought.as_str().expect("an id"), &ben).await;
     assert_eq!(
@@ -395,9 +345,7 @@ pub async fn mail_to(server: &TestServer, address: &str, word: &str) -> String {
     });
     let own: Vec<String> = own.collect();
     let found = own.iter().find(|mail| mail.contains(word));
-    found
-        .unwrap_or_else(|| panic!("no mail with {word}: {own:#?}"))
-        .clone()
+    found.unwrap_or_else(|| panic!("no mail with {word}: {own:#?}")).clone()
 }
 
 /// Ann's friend accepts this ticket.
@@ -557,10 +505,7 @@ async fn the_box_office_moves_people_to_other_seats(placement: Placement) {
     let mut moved = to(["A-1-1", "B-1-1"]);
     moved["price"] = json!({"amount": 8000});
     let unpaid = server.post(&path, &olga, moved.clone()).await;
-    assert_eq!(
-        unpaid.status, 422,
-        "nobody has paid the difference: {unpaid:?}"
-    );
+    assert_eq!(unpaid.status, 422, "nobody has paid the difference: {unpaid:?}");
     moved["method"] = json!("cash");
     for _ in 0..2 {
         server.post(&path, &olga, moved.clone()).await.expect(200);

@@ -49,10 +49,7 @@ async fn nobody_pays_before_the_needed_answers_are_there() {
     // An unfinished form is kept.
     let some = json!({"tickets": [{name: "Ann Ost"}, {name: "  Ben  ", meal: "Fish"}, {}]});
     let saved = server.patch(&answers, &ann, some).await.expect(200);
-    assert_eq!(
-        saved["tickets"][1]["answers"],
-        json!({name: "Ben", meal: "Fish"})
-    );
+    assert_eq!(saved["tickets"][1]["answers"], json!({name: "Ben", meal: "Fish"}));
     let refused = server.post(&pay, &ann, method.clone()).await;
     refused.refused(422, "ANSWERS_MISSING");
     let yes = json!("yes");
@@ -94,9 +91,7 @@ async fn a_question_per_order_is_answered_and_listed_once() {
     let event = server.event(|event| event["about"] = ask("text")).await;
     let olga = server.token("olga", "organizer").await;
     let path = format!("/api/v1/events/{event}");
-    let name = server
-        .patch(&path, &olga, json!({"about": ask("name")}))
-        .await;
+    let name = server.patch(&path, &olga, json!({"about": ask("name")})).await;
     assert_eq!(
         name.refused(422, "FIELD_INVALID")["field"],
         "about.questions[0].per_order"
@@ -116,10 +111,7 @@ async fn a_question_per_order_is_answered_and_listed_once() {
         .await
         .refused(422, "FIELD_INVALID");
     let answer = |text| json!({"tickets": [{}, {}, {}], "order": {phone: text}});
-    server
-        .patch(&answers, &ann, answer("555"))
-        .await
-        .expect(200);
+    server.patch(&answers, &ann, answer("555")).await.expect(200);
     pay().await.expect(200);
     let deleted = server.patch(&answers, &ann, answer("")).await;
     assert_eq!(
@@ -158,14 +150,8 @@ async fn what_does_not_fit_the_questions_is_refused_at_its_field() {
     assert_eq!(one.refused(422, "FIELD_INVALID")["field"], "tickets");
     let ben = server.token("ben", "buyer").await;
     let body = json!({"tickets": [{}, {}, {}]});
-    server
-        .patch(&answers, &ben, body)
-        .await
-        .refused(404, "ORDER_UNKNOWN");
-    server
-        .get(&answers, &ben)
-        .await
-        .refused(404, "ORDER_UNKNOWN");
+    server.patch(&answers, &ben, body).await.refused(404, "ORDER_UNKNOWN");
+    server.get(&answers, &ben).await.refused(404, "ORDER_UNKNOWN");
 }
 
 #[tokio::test]
@@ -202,10 +188,7 @@ async fn questions_that_nobody_could_answer_are_refused() {
     let text = |text: &str| json!({"kind": "text", "text": text});
     for (questions, field) in [
         (json!([name, name]), "[1].text"),
-        (
-            json!([name, {"kind": "name", "text": "Another"}]),
-            "[1].kind",
-        ),
+        (json!([name, {"kind": "name", "text": "Another"}]), "[1].kind"),
         (json!([text("")]), "[0].text"),
         (json!([text("a\nb")]), "[0].text"),
         (json!([text("Same?"), text("Same?")]), "[1].text"),
@@ -219,23 +202,13 @@ async fn questions_that_nobody_could_answer_are_refused() {
             "[0].options",
         ),
         (json!([{"kind": "number", "text": "Age?"}]), "[0].kind"),
-        (
-            json!([{"id": "1", "kind": "text", "text": "Age?"}]),
-            "[0].id",
-        ),
-        (
-            json!((0..11).map(|n| text(&format!("{n}?"))).collect::<Vec<_>>()),
-            "",
-        ),
+        (json!([{"id": "1", "kind": "text", "text": "Age?"}]), "[0].id"),
+        (json!((0..11).map(|n| text(&format!("{n}?"))).collect::<Vec<_>>()), ""),
     ] {
         let change = json!({"about": {"questions": questions}});
         let refused = server.patch(&path, &organizer, change).await;
         let refused = refused.refused(422, "FIELD_INVALID");
-        assert_eq!(
-            refused["field"],
-            format!("about.questions{field}"),
-            "{questions}"
-        );
+        assert_eq!(refused["field"], format!("about.questions{field}"), "{questions}");
     }
 }
 
@@ -252,10 +225,7 @@ async fn staff_correct_the_answers_of_each_holder_also_during_the_event() {
     let ben = server.sign_in("ben@example.org").await;
     let (order, tickets) = server.buy(&event, &ann, ["A-1-5", "A-1-6"]).await;
     let offer = json!({"ticket_ids": [tickets[1]], "email": "ben@example.org"});
-    server
-        .post("/api/v1/ticket-offers", &ann, offer)
-        .await
-        .expect(204);
+    server.post("/api/v1/ticket-offers", &ann, offer).await.expect(204);
     let accept = json!({"tickets": [{"ticket_id": tickets[1], "answers": {}}]});
     server
         .post("/api/v1/ticket-offers/accept", &ben, accept)

@@ -20,10 +20,7 @@ async fn a_layout_is_confirmed_once_and_its_debits_pay_nothing() {
         format!("Rekeningnummer;CreditDebet;Bedrag;Omschrijving;Boekdatum\n{lines}")
     };
     let first = file(&[("C", &paid.1), ("D", &unpaid.1), ("D", "Rent")]);
-    let refusal = office
-        .send(&first, "")
-        .await
-        .refused(422, "STATEMENT_INVALID");
+    let refusal = office.send(&first, "").await.refused(422, "STATEMENT_INVALID");
     let (table, columns) = (
         &refusal["table"],
         "1:own_account,2:direction,3:amount,4:reference,5:date",
@@ -35,65 +32,35 @@ async fn a_layout_is_confirmed_once_and_its_debits_pay_nothing() {
 
     // A preview stores nothing.
     let query = format!("?columns={columns}");
-    let preview = office
-        .send(&first, &format!("{query}&dry_run=true"))
-        .await
-        .expect(200);
+    let preview = office.send(&first, &format!("{query}&dry_run=true")).await.expect(200);
     assert_eq!(preview["money_in"]["lines"][0]["order_id"], paid.0);
     assert_eq!(
         preview["money_out"]["totals"],
         json!([{"amount": 10_000, "currency": "EUR"}])
     );
-    office
-        .send(&first, "")
-        .await
-        .refused(422, "STATEMENT_INVALID");
-    assert_eq!(
-        counts(&office.send(&first, &query).await.expect(200)),
-        [1, 1, 0, 1]
-    );
+    office.send(&first, "").await.refused(422, "STATEMENT_INVALID");
+    assert_eq!(counts(&office.send(&first, &query).await.expect(200)), [1, 1, 0, 1]);
     assert_eq!(office.status(&paid.0).await, "paid");
     assert_eq!(office.status(&unpaid.0).await, "pending");
     assert_eq!(office.import(&first).await, [0, 0, 2, 1]);
 
     let second = file(&[("C", &paid.1), ("X", "Fee")]);
-    let refusal = office
-        .send(&second, "")
-        .await
-        .refused(422, "STATEMENT_INVALID");
-    assert_eq!(
-        (&refusal["position"], &refusal["value"]),
-        (&json!(3), &json!("X"))
-    );
-    office
-        .send(&second, &format!("{query}&money_out=x"))
-        .await
-        .expect(200);
+    let refusal = office.send(&second, "").await.refused(422, "STATEMENT_INVALID");
+    assert_eq!((&refusal["position"], &refusal["value"]), (&json!(3), &json!("X")));
+    office.send(&second, &format!("{query}&money_out=x")).await.expect(200);
     assert_eq!(office.import(&second).await, [0, 0, 1, 1]);
     for wrong in [
         "?dates=month_first",
         "?columns=1:when",
         "?columns=1:date&money_in=a&money_out=A",
     ] {
-        office
-            .send(&second, wrong)
-            .await
-            .refused(400, "QUERY_INVALID");
+        office.send(&second, wrong).await.refused(400, "QUERY_INVALID");
     }
     let incomplete = office.send(&second, "?columns=5:date").await;
-    assert_eq!(
-        incomplete.refused(422, "STATEMENT_INVALID")["reason"],
-        "mapping"
-    );
+    assert_eq!(incomplete.refused(422, "STATEMENT_INVALID")["reason"], "mapping");
     let unknown = format!("Date completed (UTC);Amount;Reference\n{TODAY};50,00;x\n");
-    let refusal = office
-        .send(&unknown, "")
-        .await
-        .refused(422, "STATEMENT_INVALID");
-    assert_eq!(
-        refusal["table"]["query"]["columns"],
-        "1:date,2:amount,3:reference"
-    );
+    let refusal = office.send(&unknown, "").await.refused(422, "STATEMENT_INVALID");
+    assert_eq!(refusal["table"]["query"]["columns"], "1:date,2:amount,3:reference");
 }
 
 /// Stores again the bank records whose content `change` has changed. Returns their number.
@@ -137,8 +104,7 @@ async fn imported_lines_stay_known_when_the_mapping_changes() {
     let office = Office::open().await;
     let (first, second) = (office.reserve(1).await, office.reserve(2).await);
     let file = |one: &str, two: &str| {
-        let line =
-            |amount, more: &str| format!("{TODAY};2027-01-14;Bonifico;{amount};{PAYER};{more}\n");
+        let line = |amount, more: &str| format!("{TODAY};2027-01-14;Bonifico;{amount};{PAYER};{more}\n");
         let lines = [
             line("50,00", one),
             line("50,00", two),

@@ -36,12 +36,7 @@ impl Office {
 
     pub async fn decide(&self, reason: &str, request: Value) {
         let answer = self.resolve(reason, request).await;
-        assert_eq!(
-            answer.status,
-            204,
-            "{}",
-            String::from_utf8_lossy(&answer.bytes)
-        );
+        assert_eq!(answer.status, 204, "{}", String::from_utf8_lossy(&answer.bytes));
     }
 
     /// A reservation that a statement has paid.
@@ -64,15 +59,9 @@ async fn a_marked_reversal_charges_back_every_order_of_its_payment_until_it_is_p
     office
         .decide("unknown", json!({"action": "book", "order": one.0}))
         .await;
-    office
-        .decide("excess", json!({"action": "book", "order": two.0}))
-        .await;
+    office.decide("excess", json!({"action": "book", "order": two.0})).await;
     let file = reversal("1", "107", "Two nights");
-    office
-        .server
-        .backend
-        .loses_next_proposal
-        .store(true, Ordering::SeqCst);
+    office.server.backend.loses_next_proposal.store(true, Ordering::SeqCst);
     assert!(office.send(&file, "").await.status.is_server_error());
     tokio::join!(office.import(&file), office.import(&file));
     // The rest of the payment has left the list with it.
@@ -85,10 +74,7 @@ async fn a_marked_reversal_charges_back_every_order_of_its_payment_until_it_is_p
         office.refund(order).await;
     }
     office.create_file().await.refused(409, "NOTHING_OWED");
-    let takings = office
-        .server
-        .get("/api/v1/organizer/takings", &office.olga)
-        .await;
+    let takings = office.server.get("/api/v1/organizer/takings", &office.olga).await;
     let till = &takings.expect(200)["takings"][0];
     assert!(till["taken"] == 10_000 && till["returned"] == 0, "{till}");
     let path = format!("/api/v1/organizer/statement?month={}", &TODAY[..7]);
@@ -104,10 +90,7 @@ async fn a_marked_reversal_charges_back_every_order_of_its_payment_until_it_is_p
         .await
         .refused(409, "ORDER_IN_PAYMENT");
     assert_eq!(office.money(&one.0).charged_back, Money::ZERO);
-    assert_eq!(
-        office.create_file().await.expect(201)["total"]["amount"],
-        5_000
-    );
+    assert_eq!(office.create_file().await.expect(201)["total"]["amount"], 5_000);
 }
 
 #[tokio::test]
@@ -136,9 +119,7 @@ async fn a_reversal_of_refunded_money_overdraws_the_other_order_of_its_transfer(
 async fn a_reversal_takes_listed_money_before_that_of_an_order() {
     let office = Office::open().await;
     let twice = office.reserve(1).await;
-    office
-        .import(&table(&[("50", &twice.1), ("50", &twice.1)]))
-        .await;
+    office.import(&table(&[("50", &twice.1), ("50", &twice.1)])).await;
     office.import(&reversal("1", "50", &twice.1)).await;
     assert_eq!(office.listed().await, ["reversal 5000"]);
     assert_eq!(office.money(&twice.0).charged_back, Money::ZERO);
@@ -150,10 +131,7 @@ async fn a_reversal_takes_listed_money_before_that_of_an_order() {
     office.import(&reversal("3", "50", &early.1)).await;
     office.import(&camt(OWN, "4", "50", &early.1)).await;
     assert_eq!(office.status(&early.0).await, "pending");
-    assert_eq!(
-        office.import(&camt(OWN, "5", "50", &early.1)).await,
-        [1, 0, 0, 0]
-    );
+    assert_eq!(office.import(&camt(OWN, "5", "50", &early.1)).await, [1, 0, 0, 0]);
 
     // The listed payment is the one that a clerk has recorded by hand.
     let by_hand = office.reserve(3).await;
@@ -193,29 +171,19 @@ async fn a_clerk_names_the_order_of_an_ambiguous_reversal() {
     );
     assert!(!office.is_suspended(&one.0).await && office.listed().await.is_empty());
     office.refund(&one.0).await;
-    assert_eq!(
-        office.create_file().await.expect(201)["total"]["amount"],
-        5_000
-    );
+    assert_eq!(office.create_file().await.expect(201)["total"]["amount"], 5_000);
 }
 
 #[tokio::test]
 async fn a_refund_by_hand_suspends_its_order_and_is_recorded_once() {
     let office = Office::open().await;
     let (server, olga) = (&office.server, &office.olga);
-    let (owed, recorded, valid) = (
-        office.paid(1).await,
-        office.paid(2).await,
-        office.paid(3).await,
-    );
+    let (owed, recorded, valid) = (office.paid(1).await, office.paid(2).await, office.paid(3).await);
     office.refund(&owed.0).await;
     office.refund(&recorded.0).await;
     let payout = |order: &str| format!("{ORDERS}/{order}/payout");
     let all = json!({"amount": {"amount": 5_000}});
-    server
-        .post(&payout(&recorded.0), olga, all.clone())
-        .await
-        .expect(200);
+    server.post(&payout(&recorded.0), olga, all.clone()).await.expect(200);
     let debits = [
         ("-50", &*owed.1),
         ("-50", &*recorded.1),
@@ -228,9 +196,7 @@ async fn a_refund_by_hand_suspends_its_order_and_is_recorded_once() {
         .await
         .refused(409, "PAYMENT_SUSPENDED");
     for _ in debits {
-        assert!(
-            office.is_suspended(&valid.0).await || office.money(&valid.0).paid_out == Money(1_500)
-        );
+        assert!(office.is_suspended(&valid.0).await || office.money(&valid.0).paid_out == Money(1_500));
         office.decide("reversal", action("refund")).await;
     }
     for (order, paid_out) in [(&owed, 5_000), (&recorded, 5_000), (&valid, 1_500)] {
@@ -238,10 +204,7 @@ async fn a_refund_by_hand_suspends_its_order_and_is_recorded_once() {
         assert!(!office.is_suspended(&order.0).await);
     }
     office.refund(&valid.0).await;
-    assert_eq!(
-        office.create_file().await.expect(201)["total"]["amount"],
-        3_500
-    );
+    assert_eq!(office.create_file().await.expect(201)["total"]["amount"], 3_500);
 
     // Nothing is left that a further debit could refund.
     office.import(&table(&[("-20", &owed.1)])).await;
@@ -256,19 +219,11 @@ async fn a_refund_by_hand_suspends_its_order_and_is_recorded_once() {
 #[tokio::test]
 async fn a_fee_does_not_hide_the_payment_of_a_reversal() {
     let office = Office::open().await;
-    let (one, two, twice) = (
-        office.reserve(1).await,
-        office.reserve(2).await,
-        office.paid(3).await,
-    );
+    let (one, two, twice) = (office.reserve(1).await, office.reserve(2).await, office.paid(3).await);
     office.import(&table(&[("100", &one.1)])).await;
     office.decide("excess", action("book")).await;
-    office
-        .decide("excess", json!({"action": "book", "order": two.0}))
-        .await;
-    office
-        .import(&table(&[("50", &twice.1), ("50", &twice.1)]))
-        .await;
+    office.decide("excess", json!({"action": "book", "order": two.0})).await;
+    office.import(&table(&[("50", &twice.1), ("50", &twice.1)])).await;
     office.import(&reversal("1", "103", &one.1)).await;
     office.import(&reversal("2", "53", &twice.1)).await;
     assert_eq!(office.listed().await, ["reversal 300"; 2]);
@@ -284,9 +239,7 @@ async fn a_fee_does_not_hide_the_payment_of_a_reversal() {
 async fn a_debit_reaches_an_order_whatever_a_clerk_has_done_first() {
     let office = Office::open().await;
     let late = office.reserve(1).await;
-    office
-        .import(&table(&[("50", &late.1), ("-50", &late.1)]))
-        .await;
+    office.import(&table(&[("50", &late.1), ("-50", &late.1)])).await;
     let pay = format!("{ORDERS}/{}/pay", late.0);
     office
         .server
@@ -300,10 +253,7 @@ async fn a_debit_reaches_an_order_whatever_a_clerk_has_done_first() {
     let dismissed = office.paid(2).await;
     office.import(&table(&[("-50", &dismissed.1)])).await;
     office.decide("reversal", action("dismiss")).await;
-    assert_eq!(
-        office.import(&reversal("1", "50", &dismissed.1)).await,
-        [0, 1, 0, 0]
-    );
+    assert_eq!(office.import(&reversal("1", "50", &dismissed.1)).await, [0, 1, 0, 0]);
     assert_eq!(office.money(&dismissed.0).charged_back, Money(5_000));
 }
 
@@ -312,9 +262,7 @@ async fn a_refund_by_hand_is_told_from_other_money_of_its_payer() {
     let office = Office::open().await;
     let (one, two) = (office.paid(1).await, office.paid(2).await);
     // A duplicate that is returned by hand is no refund of the order.
-    office
-        .import(&table(&[("50", &one.1), ("50", &one.1)]))
-        .await;
+    office.import(&table(&[("50", &one.1), ("50", &one.1)])).await;
     office.decide("repeated", action("dismiss")).await;
     office.import(&table(&[("-50", &one.1)])).await;
     office.decide("reversal", action("refund")).await;
@@ -348,9 +296,7 @@ async fn both_instalments_of_an_order_can_be_reversed() {
     let office = Office::open().await;
     for (seat, first, second) in [(1, 30, 20), (2, 20, 30)] {
         let order = office.reserve(seat).await;
-        office
-            .import(&table(&[("30", &order.1), ("20", &order.1)]))
-            .await;
+        office.import(&table(&[("30", &order.1), ("20", &order.1)])).await;
         let entries = office.bank().await["entries"].take();
         let mut entries = entries.as_array().expect("a list").iter();
         let larger = entries
@@ -361,20 +307,13 @@ async fn both_instalments_of_an_order_can_be_reversed() {
             larger["entry_id"].as_str().expect("an id")
         );
         let book = json!({"action": "book", "accept_shortfall": true});
-        assert_eq!(
-            office.server.post(&path, &office.olga, book).await.status,
-            204
-        );
+        assert_eq!(office.server.post(&path, &office.olga, book).await.status, 204);
         assert_eq!(office.money(&order.0).paid, Money(5_000));
         assert_eq!(office.listed().await, [""; 0]);
-        office
-            .import(&reversal("1", &first.to_string(), &order.1))
-            .await;
+        office.import(&reversal("1", &first.to_string(), &order.1)).await;
         assert_eq!(office.money(&order.0).charged_back, Money(first * 100));
         office.decide("reversal", action("dismiss")).await;
-        office
-            .import(&reversal("2", &second.to_string(), &order.1))
-            .await;
+        office.import(&reversal("2", &second.to_string(), &order.1)).await;
         assert_eq!(office.money(&order.0).charged_back, Money(5_000));
         office.decide("reversal", action("dismiss")).await;
     }
@@ -390,13 +329,7 @@ async fn instalments_of_two_payers_are_not_returned_to_one_of_them() {
     let backend = &office.server.backend;
     backend.loses_next_proposal.store(true, Ordering::SeqCst);
     let book = json!({"action": "book", "accept_shortfall": true});
-    assert!(
-        !office
-            .resolve("short", book.clone())
-            .await
-            .status
-            .is_success()
-    );
+    assert!(!office.resolve("short", book.clone()).await.status.is_success());
     let path = format!("{ORDERS}/{order}");
     let cancelled = office.server.delete(&path, &office.olga).await;
     assert!(cancelled.status.is_success());
@@ -419,18 +352,11 @@ async fn an_underpaid_order_costs_and_refunds_what_has_arrived() {
     assert_eq!(shown["price"]["amount"], 3_000);
     assert_eq!(office.money(&order).paid, Money(3_000));
     office.refund(&order).await;
-    assert_eq!(
-        office.create_file().await.expect(201)["total"]["amount"],
-        3_000
-    );
+    assert_eq!(office.create_file().await.expect(201)["total"]["amount"], 3_000);
 
     // Each seat gets its share of the discount, and the last one the rounded cent.
     let want = json!({"event_id": office.event, "seat_ids": ["A-2-1", "A-2-2", "A-2-3"], "email": "ann@example.org"});
-    let reserved = office
-        .server
-        .post(ORDERS, &office.olga, want)
-        .await
-        .expect(201);
+    let reserved = office.server.post(ORDERS, &office.olga, want).await.expect(201);
     let id = reserved["order_id"]
         .as_str()
         .and_then(catalogue::text::parse_order)
@@ -444,12 +370,7 @@ async fn an_underpaid_order_costs_and_refunds_what_has_arrived() {
     let reference = sale::bank_transfer::reference(&read()).grouped();
     office.import(&table(&[("140", &reference)])).await;
     office.decide("short", book.clone()).await;
-    let prices = Vec::from_iter(
-        read()
-            .lines()
-            .iter()
-            .map(|it| (it.price.price.0, it.price.discount.0)),
-    );
+    let prices = Vec::from_iter(read().lines().iter().map(|it| (it.price.price.0, it.price.discount.0)));
     assert_eq!(prices, [(4_667, 333), (4_667, 333), (4_666, 334)]);
 
     // A part of a reversed payment does not end the chargeback of all of it.
@@ -458,9 +379,7 @@ async fn an_underpaid_order_costs_and_refunds_what_has_arrived() {
     office.decide("reversal", action("dismiss")).await;
     office.import(&table(&[("40", &reference)])).await;
     let reason = office.bank().await["entries"][0]["reason"].take();
-    let booked = office
-        .resolve(reason.as_str().expect("a reason"), book)
-        .await;
+    let booked = office.resolve(reason.as_str().expect("a reason"), book).await;
     booked.refused(409, "PAYMENT_SHORT");
     assert_eq!(office.money(&order).charged_back, Money(5_000));
 }
@@ -483,17 +402,11 @@ async fn debits_follow_an_exchange() {
     let office = Office::open().await;
     let (server, olga) = (&office.server, &office.olga);
     let other_date = event(server, |_| ()).await;
-    for (seat, decision, charged_back, paid_out) in
-        [(2, "reverse", 5_000, 0), (3, "refund", 0, 5_000)]
-    {
+    for (seat, decision, charged_back, paid_out) in [(2, "reverse", 5_000, 0), (3, "refund", 0, 5_000)] {
         let old = office.paid(seat).await;
-        let shown = server
-            .get(&format!("/api/v1/orders/{}", old.0), olga)
-            .await
-            .expect(200);
+        let shown = server.get(&format!("/api/v1/orders/{}", old.0), olga).await.expect(200);
         let ticket = json!({"ticket_id": shown["ticket_ids"][0], "seat_id": format!("A-1-{seat}")});
-        let request =
-            json!({"event_id": other_date, "tickets": [ticket], "price": {"amount": 5_000}});
+        let request = json!({"event_id": other_date, "tickets": [ticket], "price": {"amount": 5_000}});
         let moved = server
             .post(&format!("{ORDERS}/{}/move", old.0), olga, request)
             .await
@@ -531,10 +444,7 @@ async fn a_clerk_charges_a_debit_to_an_order_that_was_paid_otherwise() {
             .await;
         office.refund(&order.0).await;
         let money = office.money(&order.0);
-        assert_eq!(
-            (money.charged_back, money.owed),
-            (Money(3_000), Money(2_000))
-        );
+        assert_eq!((money.charged_back, money.owed), (Money(3_000), Money(2_000)));
     }
 }
 
@@ -588,17 +498,11 @@ async fn a_reversal_blocks_an_unsent_file_until_its_transfer_is_removed() {
         "/api/v1/organizer/bank/entries/{}",
         held["entry_id"].as_str().expect("an id")
     );
-    assert_eq!(
-        server.post(&entry, olga, action("dismiss")).await.status,
-        204
-    );
+    assert_eq!(server.post(&entry, olga, action("dismiss")).await.status, 204);
     let xml = server.get(&path, olga).await.bytes;
     let xml = String::from_utf8_lossy(&xml);
     assert_eq!(xml.matches("<InstdAmt").count(), 1, "{xml}");
-    assert!(
-        xml.replace(' ', "").contains(&other.1.replace(' ', "")),
-        "{xml}"
-    );
+    assert!(xml.replace(' ', "").contains(&other.1.replace(' ', "")), "{xml}");
 }
 
 #[tokio::test]
@@ -618,11 +522,9 @@ async fn a_reversal_withdraws_the_credit_of_its_payment_which_is_owed_when_it_is
             .get(&format!("/api/v1/orders/{}", order.0), olga)
             .await
             .expect(200);
-        let given = json!({"ticket_ids": shown["ticket_ids"], "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
-        server
-            .post("/api/v1/returns", &ann, given)
-            .await
-            .expect(202);
+        let given =
+            json!({"ticket_ids": shown["ticket_ids"], "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
+        server.post("/api/v1/returns", &ann, given).await.expect(202);
         orders.push(order);
     }
     // The credit of the other order stays, also after a repetition.
@@ -639,9 +541,7 @@ async fn a_reversal_withdraws_the_credit_of_its_payment_which_is_owed_when_it_is
     );
 
     office.decide("reversal", action("dismiss")).await;
-    office
-        .import(&table(&[("50", &order.1), ("50", &order.1)]))
-        .await;
+    office.import(&table(&[("50", &order.1), ("50", &order.1)])).await;
     office.decide("reversed", action("book")).await;
     let money = office.money(&order.0);
     assert_eq!(
@@ -686,9 +586,7 @@ async fn the_erasure_of_any_buyer_reaches_a_payment_for_several_orders() {
         let bob = office
             .reserve_for(&office.olga, &office.event, "A-1-2", "bob@example.org")
             .await;
-        office
-            .import(&table(&[("100", &format!("{} {}", ann.1, bob.1))]))
-            .await;
+        office.import(&table(&[("100", &format!("{} {}", ann.1, bob.1))])).await;
         assert!(office.bank().await.to_string().contains(PAYER));
         let buyer = office.server.sign_in(erased).await;
         assert_eq!(office.server.delete("/api/v1/me", &buyer).await.status, 204);
@@ -701,11 +599,7 @@ async fn the_erasure_of_any_buyer_reaches_a_payment_for_several_orders() {
             "ann@example.org"
         };
         let other = office.server.sign_in(other).await;
-        let data = office
-            .server
-            .get("/api/v1/me/data", &other)
-            .await
-            .expect(200);
+        let data = office.server.get("/api/v1/me/data", &other).await.expect(200);
         assert!(!data.to_string().contains(PAYER), "{data}");
     }
 }

@@ -40,9 +40,7 @@ impl Office {
     async fn notices(&self) -> Value {
         let bank = self.bank().await;
         let notices = bank["notices"].as_array().into_iter().flatten();
-        notices
-            .map(|it| json!([it["kind"], it["order_id"]]))
-            .collect()
+        notices.map(|it| json!([it["kind"], it["order_id"]])).collect()
     }
 
     async fn dismiss_notice(&self) {
@@ -55,10 +53,7 @@ impl Office {
     }
 
     async fn pay_at_counter(&self, order: &str) -> Answer {
-        let (path, all) = (
-            format!("{ORDERS}/{order}/payout"),
-            json!({"amount": {"amount": 5_000}}),
-        );
+        let (path, all) = (format!("{ORDERS}/{order}/payout"), json!({"amount": {"amount": 5_000}}));
         self.server.post(&path, &self.olga, all).await
     }
 }
@@ -252,13 +247,7 @@ async fn after_a_restore_no_file_is_created_until_a_clerk_has_checked_the_bank()
 
     // The dismissed debits may have paid both refunds.
     office.create_file().await.refused(409, "NOTHING_OWED");
-    assert!(
-        office
-            .pay_at_counter(&in_lost_file)
-            .await
-            .status
-            .is_success()
-    );
+    assert!(office.pay_at_counter(&in_lost_file).await.status.is_success());
     let held = office.bank().await["transfers"][0].take();
     assert_eq!(
         json!([held["order_id"], held["held_reason"]]),

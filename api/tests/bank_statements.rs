@@ -57,17 +57,9 @@ impl Office {
         let olga = server.token("olga", "organizer").await;
         let seats = json!([{"name": "A", "rows": 2, "seats_per_row": 10, "price": 5000}]);
         let event = event(&server, |event| event["sections"] = seats).await;
-        let office = Self {
-            server,
-            olga,
-            event,
-        };
-        office
-            .send(&table(&[]), "")
-            .await
-            .refused(409, "BANK_ACCOUNT_MISSING");
-        let face =
-            json!({"name": "Old Theatre", "bank_account": {"holder": "Old Theatre", "iban": OWN}});
+        let office = Self { server, olga, event };
+        office.send(&table(&[]), "").await.refused(409, "BANK_ACCOUNT_MISSING");
+        let face = json!({"name": "Old Theatre", "bank_account": {"holder": "Old Theatre", "iban": OWN}});
         let change = json!({"revision": 0, "face": face});
         office
             .server
@@ -79,17 +71,10 @@ impl Office {
 
     /// The id and the payment reference of a reservation for 50.00.
     pub async fn reserve_at(&self, clerk: &str, event: &str, seat: &str) -> (String, String) {
-        self.reserve_for(clerk, event, seat, "ann@example.org")
-            .await
+        self.reserve_for(clerk, event, seat, "ann@example.org").await
     }
 
-    pub async fn reserve_for(
-        &self,
-        clerk: &str,
-        event: &str,
-        seat: &str,
-        email: &str,
-    ) -> (String, String) {
+    pub async fn reserve_for(&self, clerk: &str, event: &str, seat: &str, email: &str) -> (String, String) {
         let want = json!({"event_id": event, "seat_ids": [seat], "email": email});
         let id = text(&self.server.post(ORDERS, clerk, want).await.expect(201)["order_id"]);
         let order = catalogue::text::parse_order(&id).expect("an id");
@@ -100,8 +85,7 @@ impl Office {
     }
 
     pub async fn reserve(&self, seat: u8) -> (String, String) {
-        self.reserve_at(&self.olga, &self.event, &format!("A-1-{seat}"))
-            .await
+        self.reserve_at(&self.olga, &self.event, &format!("A-1-{seat}")).await
     }
 
     pub async fn send(&self, file: &str, query: &str) -> Answer {
@@ -110,9 +94,7 @@ impl Office {
 
     async fn send_bytes(&self, file: &[u8], query: &str) -> Answer {
         let request = request("POST", &format!("{BANK}/statements{query}"), &self.olga);
-        let request = request
-            .body(Body::from(file.to_owned()))
-            .expect("a request");
+        let request = request.body(Body::from(file.to_owned())).expect("a request");
         self.server.send(request).await
     }
 
@@ -143,19 +125,13 @@ impl Office {
     }
 
     pub async fn status(&self, order: &str) -> String {
-        let shown = self
-            .server
-            .get(&format!("/api/v1/orders/{order}"), &self.olga)
-            .await;
+        let shown = self.server.get(&format!("/api/v1/orders/{order}"), &self.olga).await;
         text(&shown.expect(200)["status"])
     }
 
     pub async fn refund(&self, order: &str) {
         let path = format!("/api/v1/orders/{order}/refund");
-        let refunded = self
-            .server
-            .post(&path, &self.olga, json!({"pay_out": false}))
-            .await;
+        let refunded = self.server.post(&path, &self.olga, json!({"pay_out": false})).await;
         assert!(refunded.status.is_success(), "{}", refunded.json());
     }
 
@@ -202,17 +178,11 @@ async fn each_transaction_is_booked_or_listed_once() {
     let preview = office.send(&file, "?dry_run=true").await.expect(200);
     assert_eq!(counts(&preview), [1, 7, 0, 1]);
     let other = office.send(&camt(PAYER, "1", "50", &exact.1), "").await;
-    assert_eq!(
-        other.refused(422, "STATEMENT_INVALID")["reason"],
-        "other_account"
-    );
+    assert_eq!(other.refused(422, "STATEMENT_INVALID")["reason"], "other_account");
     assert!(server.backend.copy().2 == entries && office.status(&exact.0).await == "pending");
 
     // The first import is interrupted between storing the entry and paying the order.
-    server
-        .backend
-        .loses_next_proposal
-        .store(true, Ordering::SeqCst);
+    server.backend.loses_next_proposal.store(true, Ordering::SeqCst);
     let interrupted = office.send(&table(&lines[..1]), "").await.expect(200);
     assert_eq!(interrupted["unfinished"], 1);
     office
@@ -250,10 +220,7 @@ async fn each_transaction_is_booked_or_listed_once() {
         .refused(409, "PAYMENT_SHORT");
     for order in [&foreign, &foreign_reference] {
         let request = json!({"action": "book", "order": order});
-        office
-            .resolve("unknown", request)
-            .await
-            .refused(404, "ORDER_UNKNOWN");
+        office.resolve("unknown", request).await.refused(404, "ORDER_UNKNOWN");
     }
     let decisions = [
         ("short", json!({"action": "book", "accept_shortfall": true})),
@@ -262,11 +229,7 @@ async fn each_transaction_is_booked_or_listed_once() {
         ("reversal", json!({"action": "dismiss"})),
     ];
     for (reason, request) in decisions {
-        assert_eq!(
-            office.resolve(reason, request).await.status,
-            204,
-            "{reason}"
-        );
+        assert_eq!(office.resolve(reason, request).await.status, 204, "{reason}");
     }
     let left = [
         "excess 700",
@@ -311,44 +274,22 @@ async fn a_refund_is_in_one_file_and_cannot_be_paid_out_again() {
     let office = Office::open().await;
     let (server, olga) = (&office.server, &office.olga);
     let (refunded, reversed) = (office.reserve(1).await, office.reserve(2).await);
-    let file = table(&[
-        ("50", &*refunded.1),
-        ("50", &*reversed.1),
-        ("7", "Donation"),
-    ]);
+    let file = table(&[("50", &*refunded.1), ("50", &*reversed.1), ("7", "Donation")]);
     assert_eq!(office.import(&file).await, [2, 1, 0, 0]);
     office.refund(&refunded.0).await;
     office.refund(&reversed.0).await;
-    assert_eq!(
-        office.import(&table(&[("-50", &*reversed.1)])).await,
-        [0, 1, 0, 0]
-    );
-    assert_eq!(
-        office
-            .resolve("unknown", json!({"action": "return"}))
-            .await
-            .status,
-        204
-    );
+    assert_eq!(office.import(&table(&[("-50", &*reversed.1)])).await, [0, 1, 0, 0]);
+    assert_eq!(office.resolve("unknown", json!({"action": "return"})).await.status, 204);
     // The open reversal holds back all transfers to its IBAN.
     office.create_file().await.refused(409, "NOTHING_OWED");
     assert_eq!(
-        office
-            .resolve("reversal", json!({"action": "dismiss"}))
-            .await
-            .status,
+        office.resolve("reversal", json!({"action": "dismiss"})).await.status,
         204
     );
 
     // The payout is lost, so the first file has only the returned donation.
-    server
-        .backend
-        .loses_next_proposal
-        .store(true, Ordering::SeqCst);
-    assert_eq!(
-        office.create_file().await.expect(201)["total"]["amount"],
-        700
-    );
+    server.backend.loses_next_proposal.store(true, Ordering::SeqCst);
+    assert_eq!(office.create_file().await.expect(201)["total"]["amount"], 700);
     let (first, second) = tokio::join!(office.create_file(), office.create_file());
     assert_eq!(first.status == 201, second.status != 201);
     let bank = office.bank().await;
@@ -362,45 +303,28 @@ async fn a_refund_is_in_one_file_and_cannot_be_paid_out_again() {
         (2, &json!(reversed.0))
     );
     let payout = format!("{ORDERS}/{}/payout", refunded.0);
-    let again = server
-        .post(&payout, olga, json!({"amount": {"amount": 5_000}}))
-        .await;
+    let again = server.post(&payout, olga, json!({"amount": {"amount": 5_000}})).await;
     again.refused(409, "NOTHING_OWED");
 
     let path = format!("{BANK}/files/{}", text(&file["file_id"]));
     let xml = server.get(&path, olga).await.bytes;
-    let change =
-        json!({"revision": 1, "face": {"bank_account": {"holder": "Renamed", "iban": OWN}}});
-    server
-        .patch("/api/v1/house", olga, change)
-        .await
-        .expect(200);
+    let change = json!({"revision": 1, "face": {"bank_account": {"holder": "Renamed", "iban": OWN}}});
+    server.patch("/api/v1/house", olga, change).await.expect(200);
     assert_eq!(server.get(&path, olga).await.bytes, xml);
     let otto = server.token("otto", "organizer").await;
-    server
-        .get(&path, &otto)
-        .await
-        .refused(404, "BANK_ENTRY_UNKNOWN");
+    server.get(&path, &otto).await.refused(404, "BANK_ENTRY_UNKNOWN");
     let xml = String::from_utf8_lossy(&xml);
     assert!(xml.contains("<Nm>A + B</Nm>") && xml.contains(PAYER) && xml.contains(">50.00<"));
     // The statement that shows the transfer marks its file as sent, and the transfer is listed when it comes back.
     let (_, purpose) = xml.split_once("<Ustrd>").expect("a text");
     let (purpose, _) = purpose.split_once('<').expect("its end");
     assert_eq!(
-        office
-            .import(&table(&[("-50", purpose), ("50", purpose)]))
-            .await,
+        office.import(&table(&[("-50", purpose), ("50", purpose)])).await,
         [0, 1, 0, 1]
     );
     assert_eq!(office.listed().await, ["returned 5000"]);
-    server
-        .get(&path, olga)
-        .await
-        .refused(404, "BANK_ENTRY_UNKNOWN");
-    let other = format!(
-        "{BANK}/files/{}",
-        text(&office.bank().await["files"][0]["file_id"])
-    );
+    server.get(&path, olga).await.refused(404, "BANK_ENTRY_UNKNOWN");
+    let other = format!("{BANK}/files/{}", text(&office.bank().await["files"][0]["file_id"]));
     assert_eq!(server.delete(&other, olga).await.status, 204);
     assert_eq!(office.bank().await["files"], json!([]));
     // A table does not mark the reversal of a listed payment.
@@ -430,19 +354,14 @@ async fn money_that_has_paid_an_order_or_has_left_is_not_returned() {
         .refused(409, "BANK_ENTRY_CHANGED");
     let book = json!({"action": "book", "order": mistyped.0});
     assert_eq!(office.resolve("unknown", book).await.status, 204);
-    assert_eq!(
-        office.import(&table(&[("-50", "RF00 typo")])).await,
-        [0, 1, 0, 0]
-    );
+    assert_eq!(office.import(&table(&[("-50", "RF00 typo")])).await, [0, 1, 0, 0]);
     assert_eq!(office.bank().await["entries"][0]["order_id"], mistyped.0);
 
     // As after a restore: the bank has made a transfer that is in no file.
     assert_eq!(office.resolve("recorded", give_back).await.status, 204);
     let id = text(&office.bank().await["transfers"][0]["entry_id"]).replace('-', "");
     assert_eq!(
-        office
-            .import(&table(&[("-49", &*format!("USH{id}"))]))
-            .await,
+        office.import(&table(&[("-49", &*format!("USH{id}"))])).await,
         [0, 1, 0, 0]
     );
     assert_eq!(office.bank().await["transfers"], json!([]));
@@ -461,8 +380,7 @@ async fn a_payment_without_reference_and_iban_is_known_however_its_file_is_decod
     let import = async |lines: &[&[u8]]| counts(&send(lines).await.expect(200));
     // Windows-1250, which is not guessed from the first line alone.
     let first: &[u8] = b"Micha\xb3 D\xb9browski;Bilety";
-    let second =
-        b"\xa3ukasz \xaf\xf3\xb3\xe6 Wi\x9cniewski G\xea\x9c;Wp\xb3ata za wej\x9cci\xf3wki";
+    let second = b"\xa3ukasz \xaf\xf3\xb3\xe6 Wi\x9cniewski G\xea\x9c;Wp\xb3ata za wej\x9cci\xf3wki";
     let listed = send(&[first]).await.expect(200);
     assert_eq!(counts(&listed), [0, 1, 0, 0]);
     assert_ne!(listed["entries"][0]["party"]["name"], "Michał Dąbrowski");
@@ -487,18 +405,11 @@ async fn the_reason_of_an_underpayment_follows_its_order() {
     let office = Office::open().await;
     let (server, olga) = (&office.server, &office.olga);
     let (paid, cancelled) = (office.reserve(1).await, office.reserve(2).await);
-    office
-        .import(&table(&[("40", &paid.1), ("30", &cancelled.1)]))
-        .await;
+    office.import(&table(&[("40", &paid.1), ("30", &cancelled.1)])).await;
     assert_eq!(office.listed().await, ["short 3000", "short 4000"]);
     let pay = format!("{ORDERS}/{}/pay", paid.0);
-    server
-        .post(&pay, olga, json!({"method": "cash"}))
-        .await
-        .expect(200);
-    let ended = server
-        .delete(&format!("{ORDERS}/{}", cancelled.0), olga)
-        .await;
+    server.post(&pay, olga, json!({"method": "cash"})).await.expect(200);
+    let ended = server.delete(&format!("{ORDERS}/{}", cancelled.0), olga).await;
     assert!(ended.status.is_success());
     assert_eq!(office.listed().await, ["late 3000", "repeated 4000"]);
 }

@@ -91,10 +91,7 @@ async fn a_late_transfer_pays_its_order_under_the_reference_that_was_sent(placem
     let event = offering(server, 10, |_| ()).await;
     let ann = server.sign_in("ann@example.org").await;
     let order = server.reserve(&event, &ann, ["A-1-2", "B-1-2"]).await;
-    let (route, dearer) = (
-        format!("{order}/bank-transfer"),
-        json!({"price": {"amount": 1}}),
-    );
+    let (route, dearer) = (format!("{order}/bank-transfer"), json!({"price": {"amount": 1}}));
     let refused = server.post(&route, &ann, dearer).await;
     refused.refused(409, "PRICE_CHANGED");
     let offered = server.get(&order, &ann).await.expect(200)["bank_transfer_until"].take();
@@ -113,8 +110,7 @@ async fn a_late_transfer_pays_its_order_under_the_reference_that_was_sent(placem
     );
     let reference = Reference::parse(transfer["reference"].as_str().expect("a text"));
     let reference = reference.expect("check digits");
-    let code =
-        format!("BCD\n002\n1\nSCT\nCOBADEFFXXX\nOld Theatre\n{IBAN}\nEUR80.00\n\n{reference}");
+    let code = format!("BCD\n002\n1\nSCT\nCOBADEFFXXX\nOld Theatre\n{IBAN}\nEUR80.00\n\n{reference}");
     assert_eq!(transfer["qr_text"], code);
     let details = [&*reference.grouped(), "DE89 3704 0044 0532 0130 00", "€80"].map(str::to_owned);
     let mail = mail_to(server, "ann@example.org", "Please transfer").await;
@@ -129,11 +125,7 @@ async fn a_late_transfer_pays_its_order_under_the_reference_that_was_sent(placem
     let due = reminders.due(10, &|_| true).ids;
     assert_eq!(due.len(), 1);
     let mail = reminders.message(due[0]).await.expect("a reminder");
-    assert!(
-        details.iter().all(|it| mail.text.contains(it)),
-        "{}",
-        mail.text
-    );
+    assert!(details.iter().all(|it| mail.text.contains(it)), "{}", mail.text);
     assert!(mail.attachments[0].content.starts_with(b"\x89PNG"));
 
     server.backend.advance(2 * DAY_MS);
@@ -146,14 +138,8 @@ async fn a_late_transfer_pays_its_order_under_the_reference_that_was_sent(placem
         let all = all.expect("replicas").into_values().flatten();
         Vec::from_iter(all.map(|it| (it.is_expired, it.order.is_paid())))
     };
-    assert_eq!(
-        (matches(house), matches(house + 1)),
-        (vec![(true, false)], vec![])
-    );
-    assert_eq!(
-        found(server, &clerk(server).await, reference.as_str()).await,
-        [&*order]
-    );
+    assert_eq!((matches(house), matches(house + 1)), (vec![(true, false)], vec![]));
+    assert_eq!(found(server, &clerk(server).await, reference.as_str()).await, [&*order]);
 
     let renewal = json!({"until": in_days(server, 1)});
     let renewed = path_of(&at_office(server, &order, "reservation", renewal).await);
@@ -170,50 +156,31 @@ async fn concurrent_buyers_stay_within_the_limit_of_unpaid_seats(placement: Plac
     let server = &placement.server().await;
     let event = offering(server, 3, |_| ()).await;
     let mut orders = Vec::new();
-    for seat in [
-        "A-1-2", "A-1-3", "A-1-4", "A-1-5", "B-1-2", "B-1-3", "B-1-4", "B-1-5",
-    ] {
+    for seat in ["A-1-2", "A-1-3", "A-1-4", "A-1-5", "B-1-2", "B-1-3", "B-1-4", "B-1-5"] {
         let buyer = server.token(seat, "buyer").await;
         orders.push((server.reserve(&event, &buyer, [seat]).await, buyer));
     }
-    let answers = join_all(
-        orders
-            .iter()
-            .map(|(order, buyer)| choose(server, order, buyer)),
-    )
-    .await;
+    let answers = join_all(orders.iter().map(|(order, buyer)| choose(server, order, buyer))).await;
     let answered = |status: u16| {
         let all = orders.iter().zip(&answers);
-        Vec::from_iter(
-            all.filter(|(_, it)| it.status == status)
-                .map(|(order, _)| order),
-        )
+        Vec::from_iter(all.filter(|(_, it)| it.status == status).map(|(order, _)| order))
     };
     let (waiting, refused) = (answered(200), answered(409));
     assert_eq!((waiting.len(), refused.len()), (3, 5));
     assert_eq!(refusal(server, &refused[0].0, &refused[0].1).await, "limit");
     let (path, olga) = (format!("/api/v1/events/{event}"), clerk(server).await);
-    let listed = server
-        .get(&format!("{path}/reservations"), &olga)
-        .await
-        .expect(200);
+    let listed = server.get(&format!("{path}/reservations"), &olga).await.expect(200);
     assert_eq!(listed["reservations"].as_array().map(Vec::len), Some(3));
 
     // They end in three ways, after the offer has ended.
     let terms = format!("{path}/bank-transfer");
     let ended = server.delete(&terms, &olga).await.expect(200);
-    assert_eq!(
-        (ended.get("terms"), &ended["unpaid_seats"]),
-        (None, &json!(3))
-    );
+    assert_eq!((ended.get("terms"), &ended["unpaid_seats"]), (None, &json!(3)));
     assert_eq!(refusal(server, &refused[0].0, &refused[0].1).await, "off");
     let [(cancelled, first), (online, second), (booked, _)] = waiting[..] else {
         unreachable!("counted above");
     };
-    server
-        .delete(&format!("{cancelled}/hold"), first)
-        .await
-        .expect(200);
+    server.delete(&format!("{cancelled}/hold"), first).await.expect(200);
     server.pay(online, second).await.expect(200);
     at_office(server, booked, "pay", json!({"method": "transfer"})).await;
     let unpaid = async || server.get(&terms, &olga).await.expect(200)["unpaid_seats"].take();
@@ -245,19 +212,13 @@ async fn bank_transfer_is_not_offered_where_it_would_harm_others_or_come_too_lat
         let refused = set_account(server, json!({"holder": holder, "iban": iban})).await;
         assert_eq!(refused.json()["field"], format!("bank_account.{field}"));
     }
-    assert_eq!(
-        set_terms(server, &bare, 0).await.json()["field"],
-        "unpaid_seats_max"
-    );
+    assert_eq!(set_terms(server, &bare, 0).await.json()["field"], "unpaid_seats_max");
 
     let (ann, ben) = (
         server.sign_in("ann@example.org").await,
         server.token("ben", "buyer").await,
     );
-    let soon = offering(server, 5, |it| {
-        it["about"]["starts_at"] = json!(in_days(server, 9))
-    })
-    .await;
+    let soon = offering(server, 5, |it| it["about"]["starts_at"] = json!(in_days(server, 9))).await;
     let order = server.reserve(&soon, &ann, ["A-1-2"]).await;
     assert_eq!(refusal(server, &order, &ann).await, "too_late");
 
@@ -265,13 +226,7 @@ async fn bank_transfer_is_not_offered_where_it_would_harm_others_or_come_too_lat
     let resold = offering(server, 5, |it| it["about"]["after_sale"] = resale).await;
     let (_, tickets) = server.buy(&resold, &ann, ["A-1-2"]).await;
     let listing = json!({"ticket_ids": tickets, "refund": {"amount": 5000}});
-    assert!(
-        server
-            .post("/api/v1/resales", &ann, listing)
-            .await
-            .status
-            .is_success()
-    );
+    assert!(server.post("/api/v1/resales", &ann, listing).await.status.is_success());
     let order = server.reserve(&resold, &ben, ["A-1-2"]).await;
     assert_eq!(refusal(server, &order, &ben).await, "order");
 
@@ -285,10 +240,7 @@ async fn bank_transfer_is_not_offered_where_it_would_harm_others_or_come_too_lat
     for seat in ["A-1-2", "A-1-3"] {
         let want = json!({"event_id": crowded, "seat_ids": [seat], "queue_token": pass});
         orders.push(path_of(
-            &server
-                .post("/api/v1/seats/reserve", &ann, want)
-                .await
-                .expect(201),
+            &server.post("/api/v1/seats/reserve", &ann, want).await.expect(201),
         ));
     }
     let transfer = choose(server, &orders[0], &ann).await.expect(200)["bank_transfer"].take();
@@ -306,10 +258,7 @@ async fn bank_transfer_is_not_offered_where_it_would_harm_others_or_come_too_lat
     let end = in_days(server, 3);
     let earlier = json!({"about": {"starts_at": in_days(server, 2), "ends_at": end}});
     server.patch(&path, &olga, earlier).await.expect(200);
-    assert_eq!(
-        server.get(&orders[0], &ann).await.expect(200)["held_until"],
-        end
-    );
+    assert_eq!(server.get(&orders[0], &ann).await.expect(200)["held_until"], end);
     let notice = mail_to(server, "ann@example.org", "stays valid").await;
     assert!(notice.contains("DE89 3704"), "{notice}");
 }
@@ -352,10 +301,7 @@ async fn one_buyer_neither_keeps_all_extras_nor_fills_the_limit_with_them() {
         let order = server.post("/api/v1/seats/reserve", buyer, want).await;
         path_of(&order.expect(201))
     };
-    let (ann, ben) = (
-        server.token("ann", "buyer").await,
-        server.token("ben", "buyer").await,
-    );
+    let (ann, ben) = (server.token("ann", "buyer").await, server.token("ben", "buyer").await);
     for _ in 0..2 {
         let order = reserve(&ann, &[("Parking", 1)]).await;
         choose(server, &order, &ann).await.expect(200);
@@ -381,27 +327,19 @@ async fn a_school_gets_an_e_invoice_before_it_pays() {
     let event = event.await;
     let ann = server.sign_in("ann@example.org").await;
     let order = server.reserve(&event, &ann, ["A-1-2", "B-1-2"]).await;
-    let [address, receipts, xml] =
-        ["invoice-address", "receipts", "pro-forma.xml"].map(|it| format!("{order}/{it}"));
+    let [address, receipts, xml] = ["invoice-address", "receipts", "pro-forma.xml"].map(|it| format!("{order}/{it}"));
     let mut school = json!({"company": "Hill & Dale School", "address": "Mill Lane 1", "postcode": "54321", "town": "Lindhaven", "country": "DE", "reference": "04011000-12345-03"});
-    server
-        .patch(&address, &ann, school.clone())
-        .await
-        .expect(200);
+    server.patch(&address, &ann, school.clone()).await.expect(200);
     server.get(&xml, &ann).await.refused(404, "NOT_FOUND");
 
-    let reference =
-        choose(server, &order, &ann).await.expect(200)["bank_transfer"]["reference"].take();
+    let reference = choose(server, &order, &ann).await.expect(200)["bank_transfer"]["reference"].take();
     let first = file(server, &xml, &ann).await;
     for part in [
         "<ram:TypeCode>325<",
         "<ram:ID>urn:cen.eu:en16931:2017<",
         "<ram:DuePayableAmount>80.00<",
         &format!("<ram:IBANID>{IBAN}<"),
-        &format!(
-            "<ram:PaymentReference>{}<",
-            reference.as_str().expect("a text")
-        ),
+        &format!("<ram:PaymentReference>{}<", reference.as_str().expect("a text")),
     ] {
         assert!(first.contains(part), "{part}: {first}");
     }
@@ -416,32 +354,21 @@ async fn a_school_gets_an_e_invoice_before_it_pays() {
 
     // Repetitions and later changes of the event leave it as it is. Another recipient gets a replacement.
     let (path, olga) = (format!("/api/v1/events/{event}"), clerk(server).await);
-    server
-        .patch(&path, &olga, json!({"name": "Ball"}))
-        .await
-        .expect(200);
+    server.patch(&path, &olga, json!({"name": "Ball"})).await.expect(200);
     choose(server, &order, &ann).await.expect(200);
-    server
-        .patch(&address, &ann, school.clone())
-        .await
-        .expect(200);
+    server.patch(&address, &ann, school.clone()).await.expect(200);
     assert_eq!(file(server, &xml, &ann).await, first);
     let number = server.get(&receipts, &ann).await.expect(200)["pro_forma"]["number"].take();
     school["company"] = json!("Town of Lindhaven");
     server.patch(&address, &ann, school).await.expect(200);
-    let replaces = format!(
-        "<ram:IssuerAssignedID>{}<",
-        number.as_str().expect("a number")
-    );
+    let replaces = format!("<ram:IssuerAssignedID>{}<", number.as_str().expect("a number"));
     assert!(file(server, &xml, &ann).await.contains(&replaces));
 
     at_office(server, &order, "pay", json!({"method": "transfer"})).await;
     let documents = server.get(&receipts, &ann).await.expect(200);
     assert_eq!(documents.get("pro_forma"), None);
     let invoice = file(server, &format!("{order}/receipt.xml"), &ann).await;
-    assert!(
-        invoice.contains("Town of Lindhaven") && invoice.contains("<ram:DuePayableAmount>0.00<")
-    );
+    assert!(invoice.contains("Town of Lindhaven") && invoice.contains("<ram:DuePayableAmount>0.00<"));
 }
 
 #[tokio::test]

@@ -31,11 +31,7 @@ impl House {
         });
         let event = format!("/api/v1/events/{}", event.await);
         let token = server.token("olga", "organizer").await;
-        Self {
-            server,
-            token,
-            event,
-        }
+        Self { server, token, event }
     }
 
     /// Sends a request to a route of the event.
@@ -57,10 +53,7 @@ impl House {
     async fn events_and_drafts(&self) -> (usize, usize) {
         let events = self.get("/api/v1/organizer/events").await;
         let drafts = self.get("/api/v1/drafts").await;
-        (
-            items(&events["events"]).len(),
-            items(&drafts["drafts"]).len(),
-        )
+        (items(&events["events"]).len(), items(&drafts["drafts"]).len())
     }
 
     /// Returns the path that publishes the draft.
@@ -75,10 +68,7 @@ impl House {
 
     /// The next proposal to any shard gets no answer.
     fn lose_next_proposal(&self) {
-        self.server
-            .backend
-            .loses_next_proposal
-            .store(true, Ordering::SeqCst);
+        self.server.backend.loses_next_proposal.store(true, Ordering::SeqCst);
     }
 }
 
@@ -170,10 +160,7 @@ async fn a_date_that_cannot_be_published_stays_a_draft() {
     let dates = ["2030-03-06T20:00:00Z", "2030-05-06T20:00:00Z"];
     let series = json!({"dates": dates, "opens_at": "2030-04-01T10:00:00Z", "publish": true});
     let answer = house.post("series", "1", &series).await;
-    assert_eq!(
-        statuses(&answer["dates"]),
-        ["refused FIELD_INVALID", "done"]
-    );
+    assert_eq!(statuses(&answer["dates"]), ["refused FIELD_INVALID", "done"]);
     assert_eq!(answer["dates"][0]["refusal"]["field"], "about.sale_ends_at");
     assert!(answer["dates"][0]["draft_id"].is_string(), "{answer}");
     assert_eq!(house.events_and_drafts().await, (2, 1));
@@ -204,8 +191,7 @@ async fn each_guest_gets_one_ticket_also_after_a_lost_answer(placement: Placemen
     assert_eq!(house.count("sold").await, 18);
 
     // The repetition finds its orders although the section is full.
-    let list =
-        json!({"guests": [guest("ben"), guest("cleo"), guest("dora")], "sections": ["Floor"]});
+    let list = json!({"guests": [guest("ben"), guest("cleo"), guest("dora")], "sections": ["Floor"]});
     for _ in 0..2 {
         let answer = house.post("guest-list", "2", &list).await;
         let expected = ["done", "done", "refused NOT_ENOUGH_SEATS"];
@@ -277,10 +263,7 @@ async fn a_row_is_blocked_and_each_order_is_moved_once(placement: Placement) {
     let path = format!("/api/v1/events/{other}/reseating/apply");
     let request = json!({"seats": ["A-1-2"], "orders": [order(1, "A-3-1")]});
     let answer = house.server.post(&path, &house.token, request).await;
-    assert_eq!(
-        statuses(&answer.expect(200)["orders"]),
-        ["refused ORDER_UNKNOWN"]
-    );
+    assert_eq!(statuses(&answer.expect(200)["orders"]), ["refused ORDER_UNKNOWN"]);
 }
 
 #[tokio::test]

@@ -20,12 +20,7 @@ async fn event(server: &TestServer) -> String {
 
 fn places(order: &Value) -> Vec<String> {
     let seats = order["seats"].as_array().expect("a list").iter();
-    let id = |seat: &Value| {
-        seat["seat_id"]
-            .as_str()
-            .expect("a numbered seat")
-            .to_owned()
-    };
+    let id = |seat: &Value| seat["seat_id"].as_str().expect("a numbered seat").to_owned();
     seats.map(id).collect()
 }
 
@@ -84,10 +79,7 @@ async fn the_best_seats_of_a_seat_list_are_the_dearest_whatever_its_order() {
         server.post(RESERVE, &buyer, want).await.expect(201)["price"]["amount"].take()
     };
     assert_eq!(price_of_best("ann").await, 9_000);
-    let (path, dearer) = (
-        format!("/api/v1/events/{event}"),
-        json!({"prices": {"Standard": 6000}}),
-    );
+    let (path, dearer) = (format!("/api/v1/events/{event}"), json!({"prices": {"Standard": 6000}}));
     server.patch(&path, &olga, dearer).await.expect(200);
     assert_eq!(price_of_best("bob").await, 12_000);
 }

@@ -32,10 +32,7 @@ pub async fn event_of(server: &TestServer, organizer: &str) -> String {
 
 async fn takings(server: &TestServer, clerk: &str) -> Vec<(String, u64, u64, u64)> {
     let found = server
-        .get(
-            "/api/v1/organizer/takings?since=2020-01-01T00:00:00Z",
-            clerk,
-        )
+        .get("/api/v1/organizer/takings?since=2020-01-01T00:00:00Z", clerk)
         .await
         .expect(200);
     let lines = found["takings"].as_array().expect("a list").iter();
@@ -43,8 +40,7 @@ async fn takings(server: &TestServer, clerk: &str) -> Vec<(String, u64, u64, u64
     lines
         .map(|line| {
             let method = line["method"].as_str().expect("a text").to_owned();
-            let [taken, returned, payments] =
-                ["taken", "returned", "payments"].map(|field| number(line, field));
+            let [taken, returned, payments] = ["taken", "returned", "payments"].map(|field| number(line, field));
             (method, taken, returned, payments)
         })
         .collect()
@@ -152,21 +148,14 @@ async fn people_pay_in_cash_before_the_online_sale_begins(placement: Placement) 
         let paid = server.post(&pay, &olga, by("cash")).await.expect(200);
         assert_eq!(paid["ticket_ids"].as_array().map(Vec::len), Some(3));
     }
-    assert_eq!(
-        server.gateway.count(ProviderState::Captured),
-        0,
-        "no provider is asked"
-    );
+    assert_eq!(server.gateway.count(ProviderState::Captured), 0, "no provider is asked");
     has_taken(&server, &olga, ("cash".to_owned(), 15_000, 0, 1)).await;
 
     // One comes back with a ticket.
     let own = format!("/api/v1/orders/{id}");
     let shown = server.get(&own, &olga).await.expect(200);
     let back = json!({"ticket_ids": [shown["ticket_ids"][0]]});
-    server
-        .post(&format!("{own}/refund"), &olga, back)
-        .await
-        .expect(202);
+    server.post(&format!("{own}/refund"), &olga, back).await.expect(202);
     has_taken(&server, &olga, ("cash".to_owned(), 15_000, 5_000, 1)).await;
     // Then the rest.
     server
@@ -196,9 +185,7 @@ async fn a_school_reserves_by_telephone_and_pays_by_transfer(placement: Placemen
     assert_eq!(found["orders"][0]["status"], "pending");
     let id = order["order_id"].as_str().expect("an id");
     let paid = json!({"method": "transfer"});
-    let paid = server
-        .post(&format!("{ORDERS}/{id}/pay"), &olga, paid)
-        .await;
+    let paid = server.post(&format!("{ORDERS}/{id}/pay"), &olga, paid).await;
     assert_eq!(paid.expect(200)["status"], "paid");
 
     for (field, change) in [
@@ -232,9 +219,7 @@ async fn tickets_are_given_away_and_only_the_house_does_it(placement: Placement)
     let order = server.post(ORDERS, &olga, want).await.expect(201);
     let id = order["order_id"].as_str().expect("an id");
     let free = json!({"method": "free"});
-    let given = server
-        .post(&format!("{ORDERS}/{id}/pay"), &olga, free)
-        .await;
+    let given = server.post(&format!("{ORDERS}/{id}/pay"), &olga, free).await;
     assert_eq!(given.expect(200)["status"], "paid");
     let own = format!("/api/v1/orders/{id}");
     let shown = server.get(&own, &olga).await.expect(200);
@@ -259,8 +244,7 @@ async fn names_of_guests_stand_on_tickets_that_are_only_printed(placement: Place
     let server = placement.server().await;
     let event = event(&server).await;
     let olga = server.token("olga", "organizer").await;
-    let want =
-        |names: Value| json!({"event_id": event, "seat_ids": ["A-1-2", "A-1-3"], "names": names});
+    let want = |names: Value| json!({"event_id": event, "seat_ids": ["A-1-2", "A-1-3"], "names": names});
     for (names, field) in [
         (json!(["Noor", "Jan", "Meike"]), "names"),
         (json!(["Noor", "two\nlines"]), "names[1]"),
@@ -305,32 +289,22 @@ async fn a_clerk_changes_only_unpaid_orders_of_the_own_box_office(placement: Pla
     let ann = server.sign_in("ann@example.org").await;
     let floor = json!([{"section": "Floor", "count": 1}]);
     let want = json!({"event_id": event, "general_admission": floor});
-    let online = server
-        .post("/api/v1/seats/reserve", &ann, want)
-        .await
-        .expect(201);
+    let online = server.post("/api/v1/seats/reserve", &ann, want).await.expect(201);
     let want = json!({"event_id": event, "seat_ids": ["A-1-1"], "general_admission": floor});
     let mut held = server.post(ORDERS, &olga, want).await.expect(201);
     for (order, clerk, status) in [(&online, &olga, 403), (&held, &stranger, 404)] {
         let id = order["order_id"].as_str().expect("an id");
-        for (part, body) in [
-            ("credit", json!({"spend": true})),
-            ("voucher", json!({"code": "ANY"})),
-        ] {
+        for (part, body) in [("credit", json!({"spend": true})), ("voucher", json!({"code": "ANY"}))] {
             let path = format!("/api/v1/orders/{id}/{part}");
             server.post(&path, clerk, body).await.expect(status);
         }
     }
 
     let replace = |order: &Value, event: &str, email: &str| json!({"event_id": event, "replaces": order["order_id"], "email": email});
-    let refused = server
-        .post(ORDERS, &olga, replace(&online, &event, ""))
-        .await;
+    let refused = server.post(ORDERS, &olga, replace(&online, &event, "")).await;
     refused.refused(403, "FORBIDDEN");
     let theirs = event_of(&server, "stranger").await;
-    let refused = server
-        .post(ORDERS, &stranger, replace(&held, &theirs, ""))
-        .await;
+    let refused = server.post(ORDERS, &stranger, replace(&held, &theirs, "")).await;
     refused.refused(404, "ORDER_UNKNOWN");
     // Ann has her home in the shard of the floor.
     for email in ["ben@example.org", "ann@example.org"] {

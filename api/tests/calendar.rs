@@ -46,15 +46,9 @@ async fn the_entry_has_the_seats_and_follows_the_event() {
         text.replace("\r\n ", "")
     };
     let first = file().await;
-    assert!(
-        !first.contains("METHOD") && !first.contains("DTEND"),
-        "{first}"
-    );
+    assert!(!first.contains("METHOD") && !first.contains("DTEND"), "{first}");
     assert_eq!(property(&first, "DTSTART"), "20301218T193000Z");
-    assert_eq!(
-        property(&first, "LOCATION"),
-        "Opera\\, Harbour Street 4\\, Lindhaven"
-    );
+    assert_eq!(property(&first, "LOCATION"), "Opera\\, Harbour Street 4\\, Lindhaven");
     let description = property(&first, "DESCRIPTION");
     assert!(description.starts_with("Doors 19:45.\\n"), "{description}");
     for seat in ["\\nA\\, Row 2\\, Seat 3", "\\nA\\, Row 2\\, Seat 4"] {
@@ -104,8 +98,7 @@ async fn the_entry_is_cancelled_when_the_last_ticket_is_exchanged() {
     let mails = OrderMails::new(server.context.clone(), id.home());
     let mut files = Vec::new();
     for (ticket, seat) in tickets.iter().zip(seats) {
-        let moved =
-            json!({"event_id": second, "tickets": [{"ticket_id": ticket, "seat_id": seat}]});
+        let moved = json!({"event_id": second, "tickets": [{"ticket_id": ticket, "seat_id": seat}]});
         let path = format!("{ORDERS}/{order}/move");
         server.post(&path, &olga, moved).await.expect(200);
         let due = mails.due_about(id).expect("a replica").expect("a mail");

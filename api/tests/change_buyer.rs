@@ -9,10 +9,7 @@ use crate::after_sale::event;
 const RESERVE: &str = "/api/v1/seats/reserve";
 
 fn path(order: &Value) -> String {
-    format!(
-        "/api/v1/orders/{}",
-        order["order_id"].as_str().expect("an id")
-    )
+    format!("/api/v1/orders/{}", order["order_id"].as_str().expect("an id"))
 }
 
 fn with_types_and_names(event: &mut Value) {
@@ -26,16 +23,10 @@ fn with_types_and_names(event: &mut Value) {
 /// Reserves two seats, one of them for a child, and gives both names.
 async fn choose(server: &TestServer, buyer: &str, want: Value) -> Value {
     let own = path(&server.post(RESERVE, buyer, want).await.expect(201));
-    let asked = server
-        .get(&format!("{own}/answers"), buyer)
-        .await
-        .expect(200);
+    let asked = server.get(&format!("{own}/answers"), buyer).await.expect(200);
     let name = asked["questions"][0]["id"].as_str().expect("an id");
     let names = json!({"tickets": [{name: "Ann"}, {name: "Tim"}]});
-    server
-        .patch(&format!("{own}/answers"), buyer, names)
-        .await
-        .expect(200);
+    server.patch(&format!("{own}/answers"), buyer, names).await.expect(200);
     let types = json!({"types": ["Full", "Child"]});
     server
         .post(&format!("{own}/ticket-types"), buyer, types)
@@ -52,19 +43,10 @@ async fn change(server: &TestServer, before: &Value, from: &str, to: &str) -> Va
     for field in ["status", "seats", "price", "voucher"] {
         assert_eq!(after[field], before[field], "{field}");
     }
-    let names = server
-        .get(&format!("{}/answers", path(&after)), to)
-        .await
-        .expect(200);
+    let names = server.get(&format!("{}/answers", path(&after)), to).await.expect(200);
     assert_eq!(names["tickets"][1]["name"], "Tim");
-    server
-        .get(&path(&after), from)
-        .await
-        .refused(404, "ORDER_UNKNOWN");
-    assert_eq!(
-        server.get(&path(before), from).await.expect(200)["status"],
-        "cancelled"
-    );
+    server.get(&path(&after), from).await.refused(404, "ORDER_UNKNOWN");
+    assert_eq!(server.get(&path(before), from).await.expect(200)["status"], "cancelled");
     after
 }
 
@@ -74,28 +56,22 @@ async fn seats_types_names_and_the_presale_code_go_to_the_other_account(placemen
     let event = event(&server, with_types_and_names).await;
     let olga = server.token("olga", "organizer").await;
     let vouchers = format!("/api/v1/events/{event}/vouchers");
-    let guests = json!({"name": "Guests", "code": "GUEST", "tickets": 2, "seats": ["A-1-1"], "discount": {"share": 2000}});
+    let guests =
+        json!({"name": "Guests", "code": "GUEST", "tickets": 2, "seats": ["A-1-1"], "discount": {"share": 2000}});
     server.post(&vouchers, &olga, guests).await.expect(201);
     let ann = server.sign_in("ann@example.org").await;
     let want = json!({"event_id": event, "seat_ids": ["A-1-1", "A-1-2"], "voucher": "GUEST"});
     let before = choose(&server, &ann, want).await;
     assert_eq!(before["voucher"]["required"], true);
     let removed = server
-        .post(
-            &format!("{}/voucher", path(&before)),
-            &ann,
-            json!({"code": null}),
-        )
+        .post(&format!("{}/voucher", path(&before)), &ann, json!({"code": null}))
         .await;
     removed.refused(409, "VOUCHER_NEEDED");
     let work = server.sign_in("ann@work.example").await;
     let after = change(&server, &before, &ann, &work).await;
     assert_eq!(after["held_until"], before["held_until"]);
     server.pay(&path(&after), &work).await.expect(200);
-    assert_eq!(
-        server.get(&vouchers, &olga).await.expect(200)["vouchers"][0]["used"],
-        2
-    );
+    assert_eq!(server.get(&vouchers, &olga).await.expect(200)["vouchers"][0]["used"], 2);
 }
 
 #[tokio::test]
@@ -109,13 +85,7 @@ async fn seats_of_several_shards_go_to_the_other_account() {
         json!({"event_id": event, "seat_ids": ["A-1-2", "B-1-2"]}),
     )
     .await;
-    change(
-        &server,
-        &before,
-        &ann,
-        &server.sign_in("ann@work.example").await,
-    )
-    .await;
+    change(&server, &before, &ann, &server.sign_in("ann@work.example").await).await;
 }
 
 in_both_placements!(the_order_stays_if_the_other_account_may_not_have_it);
@@ -141,10 +111,7 @@ async fn the_order_stays_if_the_other_account_may_not_have_it(placement: Placeme
         assert_eq!(change(&ann, token).await.json()["field"], "token");
     }
     assert_eq!(path(&change(&ann, &ann).await.expect(200)), own);
-    assert_eq!(
-        server.get(&own, &ann).await.expect(200)["status"],
-        "pending"
-    );
+    assert_eq!(server.get(&own, &ann).await.expect(200)["status"], "pending");
 }
 
 in_both_placements!(one_turn_in_the_waiting_room_serves_one_account);
@@ -163,14 +130,8 @@ async fn one_turn_in_the_waiting_room_serves_one_account(placement: Placement) {
     let want = |seat| json!({"event_id": event, "seat_ids": [seat], "queue_token": pass});
     let own = path(&server.post(RESERVE, &ann, want("A-1-2")).await.expect(201));
     let other = json!({ "token": server.sign_in("ann@work.example").await });
-    server
-        .post(&format!("{own}/buyer"), &ann, other)
-        .await
-        .expect(200);
-    assert_eq!(
-        server.post(RESERVE, &ann, want("A-1-3")).await.error(),
-        "PASS_EXPIRED"
-    );
+    server.post(&format!("{own}/buyer"), &ann, other).await.expect(200);
+    assert_eq!(server.post(RESERVE, &ann, want("A-1-3")).await.error(), "PASS_EXPIRED");
 }
 
 in_both_placements!(a_reservation_of_the_box_office_stays_with_its_customer);
@@ -179,12 +140,7 @@ async fn a_reservation_of_the_box_office_stays_with_its_customer(placement: Plac
     let event = event(&server, |_| ()).await;
     let olga = server.token("olga", "organizer").await;
     let want = json!({"event_id": event, "seat_ids": ["A-1-2"], "email": "ann@example.org", "name": "Ann Lee"});
-    let own = path(
-        &server
-            .post("/api/v1/organizer/orders", &olga, want)
-            .await
-            .expect(201),
-    );
+    let own = path(&server.post("/api/v1/organizer/orders", &olga, want).await.expect(201));
     let ann = server.sign_in("ann@example.org").await;
     let other = json!({ "token": server.sign_in("ben@example.org").await });
     let changed = server.post(&format!("{own}/buyer"), &ann, other).await;

@@ -80,8 +80,7 @@ async fn three_seats_instead_of_two_are_one_order(placement: Placement) {
         let event = small_event(&server, max).await;
         let want = json!({"event_id": event, "seat_ids": ["A-1-1", "A-1-2"]});
         let two = id(&server.post(RESERVE, &ann, want).await.expect(201));
-        let more =
-            json!({"event_id": event, "seat_ids": ["A-1-1", "A-1-2", "A-1-3"], "replaces": two});
+        let more = json!({"event_id": event, "seat_ids": ["A-1-1", "A-1-2", "A-1-3"], "replaces": two});
         let three = server.keyed(RESERVE, &ann, "more", more.clone()).await;
         let three = three.expect(201);
         assert_eq!(seats(&three), ["A-1-1", "A-1-2", "A-1-3"]);
@@ -92,8 +91,7 @@ async fn three_seats_instead_of_two_are_one_order(placement: Placement) {
         let same = json!({"event_id": event, "seat_ids": ["A-1-3", "A-1-2", "A-1-1"], "replaces": id(&three)});
         let same = server.post(RESERVE, &ann, same).await.expect(201);
         assert_eq!(id(&same), id(&three));
-        let best =
-            json!({"event_id": event, "best_available": {"count": 2}, "replaces": id(&three)});
+        let best = json!({"event_id": event, "best_available": {"count": 2}, "replaces": id(&three)});
         let best = server.post(RESERVE, &ann, best).await.expect(201);
         assert_eq!(seats(&best).len(), 2);
         assert_eq!(status(&server, &ann, &id(&three)).await, "cancelled");
@@ -108,9 +106,7 @@ async fn seats_of_several_shards_are_exchanged_too() {
         let server = TestServer::start().await;
         server.backend.store_events_as(form);
         let ann = server.token("ann", "buyer").await;
-        let event = server
-            .event(|event| event["max_per_buyer"] = json!(4))
-            .await;
+        let event = server.event(|event| event["max_per_buyer"] = json!(4)).await;
         let want = json!({
             "event_id": event, "seat_ids": ["A-1-5", "B-left-1-5", "C-1-5"],
             "general_admission": [{"section": "Floor", "count": 1}],
@@ -126,10 +122,7 @@ async fn seats_of_several_shards_are_exchanged_too() {
 in_both_placements!(nobody_loses_seats_because_others_are_gone);
 async fn nobody_loses_seats_because_others_are_gone(placement: Placement) {
     let server = placement.server().await;
-    let (ann, ben) = (
-        server.token("ann", "buyer").await,
-        server.token("ben", "buyer").await,
-    );
+    let (ann, ben) = (server.token("ann", "buyer").await, server.token("ben", "buyer").await);
     for max in [12, 3] {
         let event = small_event(&server, max).await;
         let taken = json!({"event_id": event, "seat_ids": ["A-1-4"]});
@@ -191,8 +184,7 @@ async fn seats_of_another_home_that_were_released_in_vain_are_reserved_again() {
     let server = TestServer::start().await;
     let ben = server.token("ben", "buyer").await;
     let (event, two) = order_in_another_home(&server, &ben, 0).await;
-    for (person, section, numbers) in [("eva", "A", &[1, 2, 5][..]), ("tom", "B", &[2, 3, 4, 5, 6])]
-    {
+    for (person, section, numbers) in [("eva", "A", &[1, 2, 5][..]), ("tom", "B", &[2, 3, 4, 5, 6])] {
         let person = server.token(person, "buyer").await;
         let wanted = Vec::from_iter(numbers.iter().map(|it| format!("{section}-1-{it}")));
         server.reserve(&event, &person, wanted).await;
@@ -236,11 +228,7 @@ async fn other_seats_are_found_until_there_are_none(placement: Placement) {
     let kept = status(&server, &ann, &last.expect("an order")).await;
     assert_eq!(kept, "pending");
     let best = json!({"count": 2, "except": ["A-9-9"]});
-    let refused = server.post(
-        RESERVE,
-        &ann,
-        json!({"event_id": event, "best_available": best}),
-    );
+    let refused = server.post(RESERVE, &ann, json!({"event_id": event, "best_available": best}));
     let refused = refused.await.refused(422, "SEAT_UNKNOWN");
     assert_eq!(refused["field"], "best_available.except[0]");
 }
@@ -248,32 +236,20 @@ async fn other_seats_are_found_until_there_are_none(placement: Placement) {
 in_both_placements!(an_order_is_replaced_only_by_its_buyer_and_only_before_the_payment);
 async fn an_order_is_replaced_only_by_its_buyer_and_only_before_the_payment(placement: Placement) {
     let server = placement.server().await;
-    let (ann, ben) = (
-        server.token("ann", "buyer").await,
-        server.token("ben", "buyer").await,
-    );
-    let (event, other) = (
-        small_event(&server, 12).await,
-        small_event(&server, 12).await,
-    );
-    let best = |event: &str, replaces: &str| json!({"event_id": event, "best_available": {"count": 1}, "replaces": replaces});
+    let (ann, ben) = (server.token("ann", "buyer").await, server.token("ben", "buyer").await);
+    let (event, other) = (small_event(&server, 12).await, small_event(&server, 12).await);
+    let best =
+        |event: &str, replaces: &str| json!({"event_id": event, "best_available": {"count": 1}, "replaces": replaces});
     let want = json!({"event_id": event, "best_available": {"count": 1}});
     let order = id(&server.post(RESERVE, &ann, want).await.expect(201));
-    for (person, event, replaced) in [
-        (&ben, &event, &*order),
-        (&ann, &other, &*order),
-        (&ann, &event, "x"),
-    ] {
+    for (person, event, replaced) in [(&ben, &event, &*order), (&ann, &other, &*order), (&ann, &event, "x")] {
         let refused = server.post(RESERVE, person, best(event, replaced)).await;
         assert_eq!(refused.refused(404, "ORDER_UNKNOWN")["field"], "replaces");
     }
     let path = format!("/api/v1/orders/{order}");
     server.pay(&path, &ann).await.expect(200);
     // Tickets are not given back for other seats.
-    server
-        .post(RESERVE, &ann, best(&event, &order))
-        .await
-        .expect(201);
+    server.post(RESERVE, &ann, best(&event, &order)).await.expect(201);
     assert_eq!(status(&server, &ann, &order).await, "paid");
 }
 
@@ -281,10 +257,7 @@ in_both_placements!(where_seats_return_later_people_keep_what_they_want_again);
 /// The usual case: an event with a waiting room.
 async fn where_seats_return_later_people_keep_what_they_want_again(placement: Placement) {
     let server = placement.server().await;
-    let (ann, ben) = (
-        server.token("ann", "buyer").await,
-        server.token("ben", "buyer").await,
-    );
+    let (ann, ben) = (server.token("ann", "buyer").await, server.token("ben", "buyer").await);
     let change = |event: &mut Value| {
         event["max_per_buyer"] = json!(3);
         event["release_window_seconds"] = json!(600);
@@ -310,10 +283,7 @@ async fn where_seats_return_later_people_keep_what_they_want_again(placement: Pl
     assert_eq!(refused.refused(409, "SEAT_TAKEN")["seat_id"], "A-1-5");
     let kept = format!("/api/v1/orders/{}", id(&three));
     let kept = server.get(&kept, &ann).await.expect(200);
-    assert_eq!(
-        (seats(&kept), &kept["status"]),
-        (seats(&three), &json!("pending"))
-    );
+    assert_eq!((seats(&kept), &kept["status"]), (seats(&three), &json!("pending")));
 }
 
 /// Seats that are released before the new order is opened would be available to others first, so the buyer would lose them.
@@ -329,9 +299,7 @@ async fn where_seats_return_later_an_order_of_another_home_is_not_ended_first() 
         refused.refused(409, "ORDER_NOT_REPLACEABLE");
         assert_eq!(status(&server, &ben, &two).await, "pending");
     }
-    server
-        .reserve(&event, &ben, want(&["A-1-5", "A-1-6"]))
-        .await;
+    server.reserve(&event, &ben, want(&["A-1-5", "A-1-6"])).await;
     assert_eq!(status(&server, &ben, &two).await, "cancelled");
 }
 

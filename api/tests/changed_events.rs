@@ -79,10 +79,7 @@ async fn changes_name_what_applied_before_and_cancelled_events_are_called_cancel
     patch("", json!({"venue": "New Hall", "about": about})).await;
     let shown = server.get(&format!("/api/v1/events/{event}"), "").await;
     let shown = shown.expect(200);
-    assert_eq!(
-        shown["previous_place"],
-        "Opera, Harbour Street 4, Lindhaven"
-    );
+    assert_eq!(shown["previous_place"], "Opera, Harbour Street 4, Lindhaven");
     assert_eq!(shown["previous_starts_at"], "2030-12-18T19:30:00.000Z");
     assert_eq!(shown["previous_name"], Value::Null);
     for person in [paying, free] {
@@ -97,14 +94,8 @@ async fn changes_name_what_applied_before_and_cancelled_events_are_called_cancel
     }
 
     for (zone, line) in [
-        (
-            "Europe/London",
-            "19:00 (instead of Wednesday 18 December 2030, 20:30)",
-        ),
-        (
-            "Europe/Berlin",
-            "20:00 (instead of Wednesday 18 December 2030, 20:30)",
-        ),
+        ("Europe/London", "19:00 (instead of Wednesday 18 December 2030, 20:30)"),
+        ("Europe/Berlin", "20:00 (instead of Wednesday 18 December 2030, 20:30)"),
     ] {
         patch("", json!({"about": {"time_zone": zone}})).await;
         for person in [paying, free] {
@@ -112,17 +103,10 @@ async fn changes_name_what_applied_before_and_cancelled_events_are_called_cancel
         }
     }
 
-    patch(
-        "/sale",
-        json!({"action": "cancel", "reason": "The roof leaks"}),
-    )
-    .await;
+    patch("/sale", json!({"action": "cancel", "reason": "The roof leaks"})).await;
     let calendar = server.get(&format!("{order}/event.ics"), &ann).await;
     let calendar = String::from_utf8(calendar.bytes.to_vec()).expect("UTF-8");
-    assert!(
-        calendar.contains("SUMMARY:Cancelled: The Tempest"),
-        "{calendar}"
-    );
+    assert!(calendar.contains("SUMMARY:Cancelled: The Tempest"), "{calendar}");
     for path in [&order, &free_order] {
         let path = format!("{path}/refund");
         server.post(&path, &olga, Value::Null).await.expect(202);
@@ -132,9 +116,7 @@ async fn changes_name_what_applied_before_and_cancelled_events_are_called_cancel
     let free_mail = mail_with(&server, free, "Cancelled: ").await;
     for mail in [&mail, &free_mail] {
         assert!(
-            mail.starts_with(
-                "Cancelled: The Tempest, Thu 19 Dec 2030, 20:00\nThe roof leaks. The event is cancelled."
-            ),
+            mail.starts_with("Cancelled: The Tempest, Thu 19 Dec 2030, 20:00\nThe roof leaks. The event is cancelled."),
             "{mail}"
         );
     }

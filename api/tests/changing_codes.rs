@@ -84,10 +84,7 @@ async fn a_picture_of_a_code_admits_nobody_a_few_minutes_later() {
     let path = format!("/api/v1/gate/event?event_id={}", evening.event);
     let known = evening.server.get(&path, &gate).await.expect(200);
     assert!(known["code_key"].is_string(), "scanners check it alone");
-    let found = format!(
-        "/api/v1/gate/search?event_id={}&text=ann@example.org",
-        evening.event
-    );
+    let found = format!("/api/v1/gate/search?event_id={}&text=ann@example.org", evening.event);
     let found = evening.server.get(&found, &gate).await.expect(200);
     let code = found["tickets"][0]["code"].as_str().expect("a code");
     assert_eq!(evening.scan(code).await, "already_in");
@@ -157,10 +154,7 @@ async fn codes_on_paper_stay_as_they_are() {
     let (order, mut tickets) = server.buy(&event, &ann, ["A-1-2"]).await;
     let ticket = tickets.remove(0);
     let late = server.patch(&path, &olga, choose(true)).await;
-    assert_eq!(
-        late.refused(422, "FIELD_INVALID")["field"],
-        "about.changing_codes"
-    );
+    assert_eq!(late.refused(422, "FIELD_INVALID")["field"], "about.changing_codes");
     let shown = server.get(&format!("/api/v1/tickets/{ticket}"), &ann).await;
     let shown = shown.expect(200);
     assert!(shown.get("changing_code").is_none() && shown.get("printed").is_none());

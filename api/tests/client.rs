@@ -20,8 +20,7 @@ fn released(file: &str) -> String {
 }
 
 fn read<T, Q>(call: Call<T, Q>, body: &Value) -> Result<(), Refusal> {
-    call.answer(StatusCode::OK, &body.to_string().into())
-        .map(drop)
+    call.answer(StatusCode::OK, &body.to_string().into()).map(drop)
 }
 
 #[test]

@@ -29,14 +29,7 @@ async fn open(server: &TestServer, clerk: &str) -> Value {
 pub async fn is_open(server: &TestServer, clerk: &str, expected: Value) {
     let sums = |till: &Value| {
         let sums = till["sums"].as_array().expect("a list").iter();
-        let sums = sums.map(|sum| {
-            json!([
-                sum["method"],
-                sum["taken"],
-                sum["returned"],
-                sum["payments"]
-            ])
-        });
+        let sums = sums.map(|sum| json!([sum["method"], sum["taken"], sum["returned"], sum["payments"]]));
         Value::Array(sums.collect())
     };
     for _ in 0..1_000 {
@@ -55,39 +48,20 @@ async fn a_closing_has_what_was_taken_since_the_last_one(placement: Placement) {
     let olga = server.token("olga", "organizer").await;
     let first = sell(&server, &olga, &event, "A-1-1", "cash").await;
     sell(&server, &olga, &event, "A-1-2", "card").await;
-    is_open(
-        &server,
-        &olga,
-        json!([["cash", 5_000, 0, 1], ["card", 5_000, 0, 1]]),
-    )
-    .await;
+    is_open(&server, &olga, json!([["cash", 5_000, 0, 1], ["card", 5_000, 0, 1]])).await;
     let seen = open(&server, &olga).await["seen"].clone();
     let close = json!({
         "till": "Till 1", "currency": "EUR", "opening": 20_000, "counted": 24_500, "terminal": 5_000,
         "remark": "Perhaps wrong change", "seen": seen,
     });
-    let closed = server
-        .keyed(CLOSINGS, &olga, "evening", close.clone())
-        .await;
+    let closed = server.keyed(CLOSINGS, &olga, "evening", close.clone()).await;
     let closed = closed.expect(201);
-    assert_eq!(
-        (&closed["number"], &closed["till"]),
-        (&json!(1), &json!("Till 1"))
-    );
+    assert_eq!((&closed["number"], &closed["till"]), (&json!(1), &json!("Till 1")));
     let [cash, card] = [0, 1].map(|at| closed["sums"][at].clone());
-    let of =
-        |sum: &Value| ["method", "expected", "counted", "difference"].map(|name| sum[name].clone());
-    assert_eq!(
-        of(&cash),
-        [json!("cash"), json!(25_000), json!(24_500), json!(-500)]
-    );
-    assert_eq!(
-        of(&card),
-        [json!("card"), json!(5_000), json!(5_000), json!(0)]
-    );
-    let again = server
-        .keyed(CLOSINGS, &olga, "evening", close.clone())
-        .await;
+    let of = |sum: &Value| ["method", "expected", "counted", "difference"].map(|name| sum[name].clone());
+    assert_eq!(of(&cash), [json!("cash"), json!(25_000), json!(24_500), json!(-500)]);
+    assert_eq!(of(&card), [json!("card"), json!(5_000), json!(5_000), json!(0)]);
+    let again = server.keyed(CLOSINGS, &olga, "evening", close.clone()).await;
     assert_eq!(again.expect(201), closed, "a second click");
     is_open(&server, &olga, json!([])).await;
 
@@ -127,14 +101,8 @@ async fn tills_of_others_stay_open_and_wrong_numbers_are_refused(placement: Plac
     sell(&server, &olga, &event, "A-1-1", "cash").await;
     let otto = server.token("otto", "organizer").await;
     let close = json!({"till": "1", "currency": "EUR", "opening": 0, "counted": 0});
-    let other = server
-        .post(CLOSINGS, &otto, close.clone())
-        .await
-        .expect(201);
-    assert_eq!(
-        (&other["number"], &other["sums"][0]["taken"]),
-        (&json!(1), &json!(0))
-    );
+    let other = server.post(CLOSINGS, &otto, close.clone()).await.expect(201);
+    assert_eq!((&other["number"], &other["sums"][0]["taken"]), (&json!(1), &json!(0)));
     is_open(&server, &olga, json!([["cash", 5_000, 0, 1]])).await;
     let list = server.get(CLOSINGS, &olga).await.expect(200);
     assert_eq!(list["closings"], json!([]), "another house");

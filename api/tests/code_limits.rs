@@ -8,8 +8,8 @@ use catalogue::backend::read_people;
 use http::Request;
 use mail::{MailLimits, MailSource, NoMessage};
 use people::limits::{
-    CODE_DELIVERY_MS, CODE_DIGITS, CODE_DIGITS_UNDER_ATTACK, CODE_MS, CODE_TRIES,
-    CODES_PER_PERSON_MAX, STAFF_CODE_DIGITS, WRONG_CODES_USUAL,
+    CODE_DELIVERY_MS, CODE_DIGITS, CODE_DIGITS_UNDER_ATTACK, CODE_MS, CODE_TRIES, CODES_PER_PERSON_MAX,
+    STAFF_CODE_DIGITS, WRONG_CODES_USUAL,
 };
 use people::{CodePriority, PeopleCommand, Roles, SignInId, StaffRole};
 use sale::accounts::code_queue::{CodeMails, codes_per_second};
@@ -39,8 +39,7 @@ async fn newest_code(server: &TestServer) -> String {
 /// The solution of the challenge in a refusal, as the header `altcha` expects it.
 fn solved(refusal: &Value) -> String {
     use base64::Engine;
-    let challenge: altcha::Challenge =
-        serde_json::from_value(refusal["challenge"].clone()).expect("a challenge");
+    let challenge: altcha::Challenge = serde_json::from_value(refusal["challenge"].clone()).expect("a challenge");
     let solution = altcha::solve_challenge(altcha::SolveChallengeOptions::new(&challenge));
     let solution = solution.expect("well-formed").expect("in time");
     let payload = json!({ "challenge": challenge, "solution": solution });
@@ -161,10 +160,7 @@ async fn codes_get_longer_for_staff_and_while_many_are_wrong() {
     let address = people::address::Address::parse("ann@example.org").expect("an address");
     let person = server.state.config.people.person_id(&address);
     let propose = async |command| {
-        let committed = server
-            .context
-            .backend
-            .propose_people(None, command, DEADLINE);
+        let committed = server.context.backend.propose_people(None, command, DEADLINE);
         committed.await.expect("a backend in this process").outcome
     };
     let promoted = propose(PeopleCommand::SetRoles {
@@ -228,10 +224,7 @@ async fn codes_are_sent_in_order_with_a_stated_wait_and_only_while_they_can_arri
         priority: Some(CodePriority::Last),
     };
     for command in [early, PeopleCommand::SetMailTime { ms: 128_000 }] {
-        context
-            .propose_people(command)
-            .await
-            .expect("a valid command");
+        context.propose_people(command).await.expect("a valid command");
     }
     let ask = async |name: &str| {
         let body = json!({"email": format!("{name}@example.org"), "return_to": "/e/1"});
@@ -240,10 +233,7 @@ async fn codes_are_sent_in_order_with_a_stated_wait_and_only_while_they_can_arri
     for (name, wait_s) in [("ann", 0), ("ben", 128)] {
         assert_eq!(ask(name).await.expect(202)["email_wait_s"], wait_s);
     }
-    assert_eq!(
-        ask("cleo").await.refused(503, "OVERLOADED")["email_wait_s"],
-        256
-    );
+    assert_eq!(ask("cleo").await.refused(503, "OVERLOADED")["email_wait_s"], 256);
 
     let (ordinary, last) = (
         CodeMails::<false> {
@@ -264,10 +254,7 @@ async fn codes_are_sent_in_order_with_a_stated_wait_and_only_while_they_can_arri
         assert_eq!(message.to, "ann@example.org");
     }
     server.backend.advance(CODE_DELIVERY_MS);
-    assert!(matches!(
-        ordinary.message(1).await,
-        Err(NoMessage::Never(_))
-    ));
+    assert!(matches!(ordinary.message(1).await, Err(NoMessage::Never(_))));
 }
 
 /// The mail server takes a code every 10 s, so the queue has room for 25.

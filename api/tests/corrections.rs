@@ -45,10 +45,7 @@ async fn whoever_has_reserved_pays_the_price_that_was_shown() {
         .patch(&format!("{path}?check=true"), &olga, correction.clone())
         .await;
     assert_eq!(check.expect(200)["version"], 2, "the sale was opened");
-    let corrected = server
-        .patch(&path, &olga, correction.clone())
-        .await
-        .expect(200);
+    let corrected = server.patch(&path, &olga, correction.clone()).await.expect(200);
     assert_eq!(corrected, json!({"version": 3, "announced": []}));
     let again = server.patch(&path, &olga, correction).await.expect(200);
     assert_eq!(again["version"], 3, "nothing is different");
@@ -61,9 +58,7 @@ async fn whoever_has_reserved_pays_the_price_that_was_shown() {
 
     let own = order_path(&order);
     let types = json!({"types": ["Child", "Full"]});
-    let typed = server
-        .post(&format!("{own}/ticket-types"), &ann, types)
-        .await;
+    let typed = server.post(&format!("{own}/ticket-types"), &ann, types).await;
     assert_eq!(typed.expect(200)["price"]["amount"], 30 + 65);
     let paid = server.pay(&own, &ann).await.expect(200);
     assert_eq!(paid["status"], "paid");
@@ -76,14 +71,9 @@ async fn whoever_has_reserved_pays_the_price_that_was_shown() {
         .await
         .refused(409, "SEAT_TAKEN");
     let floor = json!({"event_id": event, "general_admission": [{"section": "Floor", "count": 3}]});
-    server
-        .post(RESERVE, &ben, floor)
-        .await
-        .refused(409, "NOT_ENOUGH_SEATS");
+    server.post(RESERVE, &ben, floor).await.refused(409, "NOT_ENOUGH_SEATS");
     // The seat that is needed for something else is not sold again.
-    let refund = server
-        .post(&format!("{own}/refund"), &olga, json!({}))
-        .await;
+    let refund = server.post(&format!("{own}/refund"), &olga, json!({})).await;
     assert!(refund.status.is_success(), "{refund:?}");
     server
         .post(RESERVE, &ben, want("A-1-1"))
@@ -99,10 +89,7 @@ async fn a_correction_is_checked_like_a_new_event() {
     let olga = server.token("olga", "organizer").await;
     let path = format!("/api/v1/events/{event}");
     for (field, change) in [
-        (
-            "sections[0].name",
-            json!({"sections": [{"name": "Z", "price": 1}]}),
-        ),
+        ("sections[0].name", json!({"sections": [{"name": "Z", "price": 1}]})),
         (
             "sections[0].price",
             json!({"sections": [{"name": "A", "price": 1_000_000_000_001u64}]}),
@@ -150,14 +137,8 @@ async fn the_begin_of_a_sale_can_be_moved_until_it_has_begun() {
     let mut request = example();
     request["opens_at"] = json!("2999-01-01T00:00:00Z");
     request["queue"] = json!({"admit_per_minute": 60});
-    let created = server
-        .post("/api/v1/events", &olga, request)
-        .await
-        .expect(201);
-    let path = format!(
-        "/api/v1/events/{}",
-        created["event_id"].as_str().expect("an id")
-    );
+    let created = server.post("/api/v1/events", &olga, request).await.expect(201);
+    let path = format!("/api/v1/events/{}", created["event_id"].as_str().expect("an id"));
     let moved = json!({"opens_at": "2998-01-01T00:00:00Z"});
     server.patch(&path, &olga, moved).await.expect(200);
     let shown = server.get(&path, "").await.expect(200);

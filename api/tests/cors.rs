@@ -46,26 +46,16 @@ async fn a_page_of_an_allowed_origin_may_send_requests_and_read_their_answers() 
     for route in api::routes() {
         let operation = &description["paths"][route.path][route.method.as_str().to_lowercase()];
         let parameters = operation["parameters"].as_array();
-        let documented = parameters
-            .into_iter()
-            .flatten()
-            .filter(|one| one["in"] == "header");
+        let documented = parameters.into_iter().flatten().filter(|one| one["in"] == "header");
         let names = documented.map(|one| one["name"].as_str().expect("a name").to_lowercase());
         // These are read before the route is chosen.
-        let always = [
-            "authorization",
-            "content-type",
-            "traceparent",
-            "x-request-id",
-        ];
+        let always = ["authorization", "content-type", "traceparent", "x-request-id"];
         let names: Vec<String> = names.chain(always.map(str::to_owned)).collect();
         let asked = request("OPTIONS", route.path, "")
             .header("origin", SHOP)
             .header("access-control-request-method", route.method.as_str())
             .header("access-control-request-headers", names.join(","));
-        let allowed = server
-            .send(asked.body(Body::empty()).expect("a request"))
-            .await;
+        let allowed = server.send(asked.body(Body::empty()).expect("a request")).await;
         assert!(
             allowed
                 .header("access-control-allow-methods")
@@ -73,11 +63,7 @@ async fn a_page_of_an_allowed_origin_may_send_requests_and_read_their_answers() 
         );
         let headers = allowed.header("access-control-allow-headers");
         for name in names {
-            assert!(
-                headers.split(',').any(|one| one == name),
-                "{}: {name}",
-                route.name
-            );
+            assert!(headers.split(',').any(|one| one == name), "{}: {name}", route.name);
         }
     }
 

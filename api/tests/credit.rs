@@ -34,17 +34,13 @@ async fn a_returned_ticket_pays_for_other_events_of_its_organizer(placement: Pla
     let (order, tickets) = server.buy(&first, &ann, ["A-1-2"]).await;
     let shown = ticket(&server, &tickets[0], &ann).await;
     assert_eq!(
-        [
-            &shown["refund"]["amount"],
-            &shown["refund_credit"]["amount"]
-        ],
+        [&shown["refund"]["amount"], &shown["refund_credit"]["amount"]],
         [0, 4_500]
     );
     let for_money = json!({"ticket_ids": tickets, "refund": {"amount": 4_500}});
     let refused = server.post("/api/v1/returns", &ann, for_money).await;
     refused.refused(409, "PRICE_CHANGED");
-    let for_credit =
-        json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 4_500}});
+    let for_credit = json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 4_500}});
     for _ in 0..2 {
         server
             .post("/api/v1/returns", &ann, for_credit.clone())
@@ -53,39 +49,25 @@ async fn a_returned_ticket_pays_for_other_events_of_its_organizer(placement: Pla
     }
     becomes(&server, &order, &ann, "refunded").await;
     assert_eq!(credit(&server, &ann).await, [4_500]);
-    assert_eq!(
-        server.gateway.count(ProviderState::Refunded),
-        0,
-        "the money stays"
-    );
+    assert_eq!(server.gateway.count(ProviderState::Refunded), 0, "the money stays");
 
     let (stranger, mut theirs) = (server.token("stranger", "organizer").await, example());
     theirs["sections"] = json!([{"name": "A", "rows": 1, "seats_per_row": 2, "price": 700}]);
-    let theirs = server
-        .post("/api/v1/events", &stranger, theirs)
-        .await
-        .expect(201);
+    let theirs = server.post("/api/v1/events", &stranger, theirs).await.expect(201);
     let theirs = theirs["event_id"].as_str().expect("an id");
     server.open_sale(theirs, &stranger).await;
     let elsewhere = server.reserve(theirs, &ann, ["A-1-1"]).await;
     assert_eq!(spend(&server, &elsewhere, &ann, true).await, 700);
 
     // The credit follows her from shard to shard, and comes back from each order that she gives up.
-    let home =
-        |order: &str| catalogue::text::parse_order(order.rsplit('/').next()?).map(|id| id.home());
+    let home = |order: &str| catalogue::text::parse_order(order.rsplit('/').next()?).map(|id| id.home());
     let mut homes = vec![home(&order)];
     while homes.iter().all(|known| *known == homes[0]) {
-        let other = event(&server, |event| {
-            event["name"] = json!(homes.len().to_string())
-        })
-        .await;
+        let other = event(&server, |event| event["name"] = json!(homes.len().to_string())).await;
         let order = server.reserve(&other, &ann, ["A-2-1"]).await;
         assert_eq!(spend(&server, &order, &ann, true).await, 500);
         assert!(credit(&server, &ann).await.is_empty());
-        server
-            .delete(&format!("{order}/hold"), &ann)
-            .await
-            .expect(200);
+        server.delete(&format!("{order}/hold"), &ann).await.expect(200);
         assert_eq!(credit(&server, &ann).await, [4_500]);
         homes.push(home(&order));
     }
@@ -99,14 +81,8 @@ async fn a_returned_ticket_pays_for_other_events_of_its_organizer(placement: Pla
     assert_eq!(spend(&server, &cheap, &ann, true).await, 0);
     assert_eq!(spend(&server, &dear, &ann, true).await, 3_500);
     let method = json!({"payment_method": "pm_ok", "price": {"amount": 3_500}});
-    server
-        .post(&format!("{dear}/pay"), &ann, method)
-        .await
-        .expect(200);
-    server
-        .post(&format!("{cheap}/pay"), &ann, json!({}))
-        .await
-        .expect(200);
+    server.post(&format!("{dear}/pay"), &ann, method).await.expect(200);
+    server.post(&format!("{cheap}/pay"), &ann, json!({})).await.expect(200);
     assert!(credit(&server, &ann).await.is_empty());
 
     let olga = server.token("olga", "organizer").await;
@@ -129,8 +105,7 @@ async fn spent_credit_covers_a_chargeback_of_refunded_money_until_it_is_won() {
     .await;
     let ann = server.sign_in("ann@example.org").await;
     let (_, tickets) = server.buy(&event, &ann, ["A-1-2"]).await;
-    let for_credit =
-        json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
+    let for_credit = json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
     let returned = server.post("/api/v1/returns", &ann, for_credit).await;
     returned.expect(202);
 
@@ -141,10 +116,7 @@ async fn spent_credit_covers_a_chargeback_of_refunded_money_until_it_is_won() {
     paid.expect(200);
 
     // The card's money goes back, and the bank takes a part of it a second time.
-    let (olga, path) = (
-        server.token("olga", "organizer").await,
-        format!("{order}/refund"),
-    );
+    let (olga, path) = (server.token("olga", "organizer").await, format!("{order}/refund"));
     let by_card = server.get(&order, &ann).await.expect(200)["ticket_ids"][1].take();
     let refund = json!({"ticket_ids": [by_card]});
     server.post(&path, &olga, refund).await.expect(202);
@@ -173,8 +145,7 @@ async fn credit_is_frozen_while_its_payment_is_charged_back(placement: Placement
     .await;
     let ann = server.sign_in("ann@example.org").await;
     let (first, tickets) = server.buy(&past, &ann, ["A-1-2"]).await;
-    let back =
-        json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
+    let back = json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
     server.post("/api/v1/returns", &ann, back).await.expect(202);
     let next = event(&server, |event| {
         event["ticket_types"] = json!([{"name": "Adults"}, {"name": "Students"}]);
@@ -192,10 +163,7 @@ async fn credit_is_frozen_while_its_payment_is_charged_back(placement: Placement
     let paid = server.post(&format!("{order}/pay"), &ann, json!({})).await;
     assert_eq!(paid.refused(409, "PRICE_CHANGED")["price"]["amount"], 3_000);
     assert!(credit(&server, &ann).await.is_empty());
-    let (path, types) = (
-        format!("{order}/ticket-types"),
-        json!({"types": ["Students"]}),
-    );
+    let (path, types) = (format!("{order}/ticket-types"), json!({"types": ["Students"]}));
     let repriced = server.post(&path, &ann, types).await.expect(200);
     assert_eq!(repriced["price"]["amount"], 2_000);
 
@@ -219,10 +187,7 @@ async fn a_repair_lists_doubled_credit_although_its_order_is_archived() {
     })
     .await;
     let home = |order: &str| {
-        let id = order
-            .rsplit('/')
-            .next()
-            .and_then(catalogue::text::parse_order);
+        let id = order.rsplit('/').next().and_then(catalogue::text::parse_order);
         id.expect("the path of an order").home()
     };
     let mut buyers = Vec::new();
@@ -230,10 +195,7 @@ async fn a_repair_lists_doubled_credit_although_its_order_is_archived() {
         let buyer = server.sign_in(email).await;
         let (order, tickets) = server.buy(&past, &buyer, [seat]).await;
         let back = json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 4_500}});
-        server
-            .post("/api/v1/returns", &buyer, back)
-            .await
-            .expect(202);
+        server.post("/api/v1/returns", &buyer, back).await.expect(202);
         becomes(&server, &order, &buyer, "refunded").await;
         buyers.push((buyer, home(&order)));
     }

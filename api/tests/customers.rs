@@ -31,9 +31,7 @@ pub async fn sell(server: &TestServer, clerk: &str, event: &str, mut customer: V
 
 /// The name and address that a house sees for an order.
 async fn shown(server: &TestServer, clerk: &str, order: &str) -> Value {
-    let found = server
-        .get(&format!("{ORDERS}?text={}", id(order)), clerk)
-        .await;
+    let found = server.get(&format!("{ORDERS}?text={}", id(order)), clerk).await;
     let found = found.expect(200);
     json!([found["orders"][0]["name"], found["orders"][0]["email"]])
 }
@@ -53,25 +51,18 @@ async fn never_shows(server: &TestServer, clerk: &str, (event, order): (&str, &s
 
 async fn letter_recipients(server: &TestServer, clerk: &str, event: &str) -> Value {
     let letter = json!({"events": [event], "subject": "News", "text": "Hello"});
-    let checked = server
-        .post("/api/v1/organizer/letters?check=true", clerk, letter)
-        .await;
+    let checked = server.post("/api/v1/organizer/letters?check=true", clerk, letter).await;
     checked.json()["people"].clone()
 }
 
 in_both_placements!(an_entered_address_reveals_neither_the_name_nor_what_other_houses_know);
-async fn an_entered_address_reveals_neither_the_name_nor_what_other_houses_know(
-    placement: Placement,
-) {
+async fn an_entered_address_reveals_neither_the_name_nor_what_other_houses_know(placement: Placement) {
     let server = placement.server().await;
     let (olga, otto) = (
         server.token("olga", "organizer").await,
         server.token("otto", "organizer").await,
     );
-    let (clinic, other) = (
-        event(&server, |_| {}).await,
-        event_of(&server, "otto").await,
-    );
+    let (clinic, other) = (event(&server, |_| {}).await, event_of(&server, "otto").await);
     let greta = server.sign_in(GRETA).await;
     let name = json!({"name": "Greta Geheim"});
     server.patch("/api/v1/me", &greta, name).await.expect(200);
@@ -98,10 +89,7 @@ async fn an_entered_address_reveals_neither_the_name_nor_what_other_houses_know(
         .expect(200);
 
     assert_eq!(shown(&server, &otto, &entered).await, json!([null, GRETA]));
-    assert_eq!(
-        shown(&server, &olga, &online).await,
-        json!(["Greta Geheim", GRETA])
-    );
+    assert_eq!(shown(&server, &olga, &online).await, json!(["Greta Geheim", GRETA]));
     for order in [&entered, &given] {
         never_shows(&server, &otto, (&other, order), "Geheim").await;
     }
@@ -121,16 +109,10 @@ async fn a_name_that_a_clerk_enters_stays_with_the_order(placement: Placement) {
         server.token("olga", "organizer").await,
         server.token("otto", "organizer").await,
     );
-    let (first, second) = (
-        event(&server, |_| {}).await,
-        event_of(&server, "otto").await,
-    );
+    let (first, second) = (event(&server, |_| {}).await, event_of(&server, "otto").await);
     let customer = json!({"email": GRETA, "name": "Complains Often"});
     let entered = sell(&server, &otto, &second, customer).await;
-    assert_eq!(
-        shown(&server, &otto, &entered).await,
-        json!(["Complains Often", GRETA])
-    );
+    assert_eq!(shown(&server, &otto, &entered).await, json!(["Complains Often", GRETA]));
     assert_eq!(found(&server, &otto, "complains").await, [&*entered]);
     assert_eq!(letter_recipients(&server, &otto, &second).await, 1);
     mail_to(&server, GRETA, "Gala").await;
@@ -147,18 +129,13 @@ async fn a_name_that_a_clerk_enters_stays_with_the_order(placement: Placement) {
 }
 
 in_both_placements!(neither_an_offer_nor_a_counter_gives_erased_orders_their_address_back);
-async fn neither_an_offer_nor_a_counter_gives_erased_orders_their_address_back(
-    placement: Placement,
-) {
+async fn neither_an_offer_nor_a_counter_gives_erased_orders_their_address_back(placement: Placement) {
     let server = placement.server().await;
     let (olga, otto) = (
         server.token("olga", "organizer").await,
         server.token("otto", "organizer").await,
     );
-    let (first, second) = (
-        event(&server, |_| {}).await,
-        event_of(&server, "otto").await,
-    );
+    let (first, second) = (event(&server, |_| {}).await, event_of(&server, "otto").await);
     let greta = server.sign_in(GRETA).await;
     let (order, _) = server.buy(&first, &greta, ["A-2-3"]).await;
     assert_eq!(server.delete("/api/v1/me", &greta).await.status, 204);
@@ -174,11 +151,7 @@ async fn neither_an_offer_nor_a_counter_gives_erased_orders_their_address_back(
     assert_eq!(shown(&server, &olga, &order).await, json!([null, null]));
     never_shows(&server, &olga, (&first, &order), GRETA).await;
     assert!(found(&server, &olga, GRETA).await.is_empty());
-    assert_eq!(
-        letter_recipients(&server, &olga, &first).await,
-        1,
-        "the stranger"
-    );
+    assert_eq!(letter_recipients(&server, &olga, &first).await, 1, "the stranger");
 }
 
 const RITA: &str = "rita@example.org";
@@ -207,13 +180,7 @@ async fn an_erasure_reaches_the_orders_whose_address_a_clerk_has_corrected() {
     let mistyped = sell(&server, &olga, &event, typed("Rita Rosen")).await;
     let unrelated = sell(&server, &olga, &event, typed("Riat Other")).await;
     let walk_in = sell(&server, &olga, &event, json!({"name": "Rita Rosen"})).await;
-    let to_greta = sell(
-        &server,
-        &olga,
-        &event,
-        json!({"name": "Rita Reed", "email": GRETA}),
-    )
-    .await;
+    let to_greta = sell(&server, &olga, &event, json!({"name": "Rita Reed", "email": GRETA})).await;
     for order in [&mistyped, &walk_in, &gretas, &to_greta] {
         redirect(&server, &olga, order, "Rita@example.org").await;
     }

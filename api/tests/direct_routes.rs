@@ -64,11 +64,7 @@ async fn direct_routes_answer_as_the_router_does_and_leave_unusual_requests_to_i
     for (method, path, token, body, succeeds) in cases {
         let direct = server.direct.take(&mut sent(method, path, token, body));
         let direct = comparable(direct.expect("a direct route").await).await;
-        let Ok(routed) = server
-            .router
-            .clone()
-            .oneshot(sent(method, path, token, body))
-            .await;
+        let Ok(routed) = server.router.clone().oneshot(sent(method, path, token, body)).await;
         assert_eq!(direct, comparable(routed).await, "{method} {path} {body}");
         assert_eq!(direct.0.is_success(), succeeds, "{direct:?}");
         assert!(direct.1.contains_key("access-control-allow-origin"));
@@ -83,10 +79,7 @@ async fn direct_routes_answer_as_the_router_does_and_leave_unusual_requests_to_i
         ("DELETE", &release(&UNKNOWN_ID.replace('7', "%37"))),
     ] {
         let mut unusual = sent(method, path, &ann, "");
-        assert!(
-            server.direct.take(&mut unusual).is_none(),
-            "{method} {path}"
-        );
+        assert!(server.direct.take(&mut unusual).is_none(), "{method} {path}");
         assert_eq!(unusual.uri().path(), path);
     }
 }

@@ -48,10 +48,7 @@ impl Site<'_> {
         let headers = request.headers_mut();
         headers.insert("host", self.1.parse().expect("a host"));
         if path == SESSIONS {
-            headers.insert(
-                "idempotency-key",
-                "known to the house".parse().expect("a key"),
-            );
+            headers.insert("idempotency-key", "known to the house".parse().expect("a key"));
         }
         self.0.send(request).await
     }
@@ -100,10 +97,7 @@ async fn codes_and_sessions_work_only_at_the_domain_that_has_issued_them() {
         mail.contains("https://tickets.example/signin/link?") && !mail.contains("unknown"),
         "{mail}"
     );
-    harbour
-        .post(SESSIONS, "", &enter)
-        .await
-        .refused(422, "CODE_WRONG");
+    harbour.post(SESSIONS, "", &enter).await.refused(422, "CODE_WRONG");
     let full = operator.post(SESSIONS, "", &enter).await.expect(201);
 
     let (enter, mail) = Site(&server, "Harbour.Example.:8443").code(ANN).await;
@@ -114,18 +108,12 @@ async fn codes_and_sessions_work_only_at_the_domain_that_has_issued_them() {
     );
     assert!(!mail.contains(OPERATOR), "{mail}");
     for other in [operator, rival] {
-        other
-            .post(SESSIONS, "", &enter)
-            .await
-            .refused(422, "CODE_WRONG");
+        other.post(SESSIONS, "", &enter).await.refused(422, "CODE_WRONG");
     }
     for role in ["organizer", "operator", "gate"] {
         let mut as_staff = enter.clone();
         as_staff["role"] = json!(role);
-        let refused = harbour
-            .post(SESSIONS, "", &as_staff)
-            .await
-            .refused(403, "FORBIDDEN");
+        let refused = harbour.post(SESSIONS, "", &as_staff).await.refused(403, "FORBIDDEN");
         assert_eq!(refused["field"], "role");
     }
     let bound = harbour.post(SESSIONS, "", &enter).await.expect(201);
@@ -134,25 +122,15 @@ async fn codes_and_sessions_work_only_at_the_domain_that_has_issued_them() {
 
     for (session, own, others) in [
         (&bound, harbour, [operator, unknown, rival]),
-        (
-            &full,
-            operator,
-            [harbour, rival, Site(&server, "RIVAL.example:80")],
-        ),
+        (&full, operator, [harbour, rival, Site(&server, "RIVAL.example:80")]),
     ] {
         let renewal = json!({"renewal_token": session["renewal_token"]});
         let renewed = own.post(RENEWALS, "", &renewal).await.expect(200);
         own.get(ME, text(&renewed["token"])).await.expect(200);
         for other in others {
-            assert_eq!(
-                other.post(RENEWALS, "", &renewal).await.error(),
-                "SESSION_OVER"
-            );
+            assert_eq!(other.post(RENEWALS, "", &renewal).await.error(), "SESSION_OVER");
             for token in [&session["token"], &renewed["token"]] {
-                other
-                    .get(ME, text(token))
-                    .await
-                    .refused(401, "UNAUTHENTICATED");
+                other.get(ME, text(token)).await.refused(401, "UNAUTHENTICATED");
             }
         }
     }
@@ -186,15 +164,9 @@ async fn codes_and_sessions_work_only_at_the_domain_that_has_issued_them() {
     for route in &absent {
         let path = route.path.replace(['{', '}'], "");
         for token in [bound, staff.as_str()] {
-            let answer = harbour
-                .send(route.method.as_str(), &path, token, &Value::Null)
-                .await;
+            let answer = harbour.send(route.method.as_str(), &path, token, &Value::Null).await;
             let refused = answer.refused(404, "NOT_FOUND");
-            assert!(
-                text(&refused["detail"]).contains("domain"),
-                "{}",
-                route.name
-            );
+            assert!(text(&refused["detail"]).contains("domain"), "{}", route.name);
         }
     }
     for name in [
@@ -210,10 +182,7 @@ async fn codes_and_sessions_work_only_at_the_domain_that_has_issued_them() {
             "{name} reaches beyond one house"
         );
     }
-    harbour
-        .get(ME, &staff)
-        .await
-        .refused(401, "UNAUTHENTICATED");
+    harbour.get(ME, &staff).await.refused(401, "UNAUTHENTICATED");
 }
 
 #[tokio::test]
@@ -221,18 +190,11 @@ async fn the_domain_of_a_house_has_only_its_own_consents_and_unsubscribe_links()
     const CONSENTS: &str = "/api/v1/me/news-consents";
     let server = TestServer::with_config(with_domains).await;
     let (harbour, rival) = (Site(&server, HARBOUR), Site(&server, RIVAL));
-    let (ours, rita) = (
-        event(&server, |_| ()).await,
-        server.token("rita", "organizer").await,
-    );
-    let theirs = server
-        .post("/api/v1/events", &rita, example())
-        .await
-        .expect(201);
+    let (ours, rita) = (event(&server, |_| ()).await, server.token("rita", "organizer").await);
+    let theirs = server.post("/api/v1/events", &rita, example()).await.expect(201);
     let (theirs, ann) = (text(&theirs["event_id"]), server.sign_in(ANN).await);
     news::agree(&server, theirs, &ann).await;
-    let their_house =
-        server.get(CONSENTS, &ann).await.expect(200)["consents"][0]["house_id"].take();
+    let their_house = server.get(CONSENTS, &ann).await.expect(200)["consents"][0]["house_id"].take();
 
     let (bound, path) = (harbour.sign_in(ANN).await, news::consent_path(&ours));
     let request = harbour.get(&path, &bound).await.expect(200)["request"].take();
@@ -242,10 +204,7 @@ async fn the_domain_of_a_house_has_only_its_own_consents_and_unsubscribe_links()
         .await
         .refused(404, "EVENT_UNKNOWN");
     let listed = harbour.get(CONSENTS, &bound).await.expect(200)["consents"].take();
-    assert_eq!(
-        (&listed[0]["house_name"], &listed[1]),
-        (&json!(HARBOUR), &Value::Null)
-    );
+    assert_eq!((&listed[0]["house_name"], &listed[1]), (&json!(HARBOUR), &Value::Null));
     let other = format!("{CONSENTS}/{}", text(&their_house));
     harbour
         .send("DELETE", &other, &bound, &Value::Null)
@@ -253,10 +212,7 @@ async fn the_domain_of_a_house_has_only_its_own_consents_and_unsubscribe_links()
         .refused(404, "NOT_FOUND");
 
     let line = news::exported(&server, &rita).await.remove(0);
-    assert!(
-        line.contains("https://rival.example/unsubscribe/"),
-        "{line}"
-    );
+    assert!(line.contains("https://rival.example/unsubscribe/"), "{line}");
     let link = news::link_route(&line);
     harbour
         .post(&link, "", &Value::Null)
@@ -278,24 +234,18 @@ async fn the_domain_of_a_house_shows_and_changes_nothing_of_another_one() {
     let (harbour, rival) = (Site(&server, HARBOUR), Site(&server, RIVAL));
     let ours = event(&server, |_| ()).await;
     let (rita, mut theirs) = (server.token("rita", "organizer").await, example());
-    theirs["about"] = json!({"starts_at": "2999-01-01T19:00:00Z", "after_sale": {"returns": {"kept": 0, "as_credit": true}}});
-    let theirs = server
-        .post("/api/v1/events", &rita, theirs)
-        .await
-        .expect(201);
+    theirs["about"] =
+        json!({"starts_at": "2999-01-01T19:00:00Z", "after_sale": {"returns": {"kept": 0, "as_credit": true}}});
+    let theirs = server.post("/api/v1/events", &rita, theirs).await.expect(201);
     let theirs = text(&theirs["event_id"]);
     server.open_sale(theirs, &rita).await;
 
     // At the operator's domain, Ann gets a ticket of each house, and credit and an offer of the rival.
-    let (ann, ben) = (
-        server.sign_in(ANN).await,
-        server.sign_in("ben@example.org").await,
-    );
+    let (ann, ben) = (server.sign_in(ANN).await, server.sign_in("ben@example.org").await);
     let (our_order, our_tickets) = server.buy(&ours, &ann, ["A-1-2"]).await;
     let (their_order, their_tickets) = server.buy(theirs, &ann, ["A-1-2"]).await;
     let (returned, ids) = server.buy(theirs, &ann, ["A-2-2"]).await;
-    let back =
-        json!({"ticket_ids": ids, "refund": {"amount": 0}, "refund_credit": {"amount": 9_000}});
+    let back = json!({"ticket_ids": ids, "refund": {"amount": 0}, "refund_credit": {"amount": 9_000}});
     server.post("/api/v1/returns", &ann, back).await.expect(202);
     becomes(&server, &returned, &ann, "refunded").await;
     let (_, offered) = server.buy(theirs, &ben, ["A-3-2"]).await;
@@ -304,14 +254,9 @@ async fn the_domain_of_a_house_shows_and_changes_nothing_of_another_one() {
         .await
         .expect(204);
     let mail = rival.newest_mail().await;
-    let link = text(&mail["text"])
-        .split("https://rival.example/offers")
-        .nth(1);
+    let link = text(&mail["text"]).split("https://rival.example/offers").nth(1);
     let query = link.and_then(|it| it.split_whitespace().next());
-    let preview = format!(
-        "{OFFERS}/preview{}",
-        query.expect("a link to the house's domain")
-    );
+    let preview = format!("{OFFERS}/preview{}", query.expect("a link to the house's domain"));
     rival.get(&preview, "").await.expect(200);
     assert_eq!(harbour.get(&preview, "").await.error(), "OFFER_ENDED");
 
@@ -335,10 +280,7 @@ async fn the_domain_of_a_house_shows_and_changes_nothing_of_another_one() {
             "{path}"
         );
     }
-    let page = harbour
-        .get("/api/v1/orders?limit=1", &at_harbour)
-        .await
-        .expect(200);
+    let page = harbour.get("/api/v1/orders?limit=1", &at_harbour).await.expect(200);
     assert_eq!(
         (&page["orders"][0]["event_id"], &page["next"]),
         (&json!(ours), &Value::Null)
@@ -399,9 +341,7 @@ async fn the_domain_of_a_house_shows_and_changes_nothing_of_another_one() {
             "TICKET_UNKNOWN",
         ),
     ] {
-        let answer = harbour
-            .post(&format!("/api/v1/{path}"), &at_harbour, &body)
-            .await;
+        let answer = harbour.post(&format!("/api/v1/{path}"), &at_harbour, &body).await;
         assert_eq!(answer.error(), error, "{path}");
     }
 
@@ -422,12 +362,7 @@ async fn the_domain_of_a_house_shows_and_changes_nothing_of_another_one() {
     let ticket = harbour
         .get(&format!("/api/v1/tickets/{}", our_tickets[0]), &at_harbour)
         .await;
-    assert!(
-        ticket
-            .expect(200)
-            .to_string()
-            .contains("HTTPS://HARBOUR.EXAMPLE/T/")
-    );
+    assert!(ticket.expect(200).to_string().contains("HTTPS://HARBOUR.EXAMPLE/T/"));
     harbour
         .post("/api/v1/seats/reserve", &at_harbour, &seat(&ours))
         .await

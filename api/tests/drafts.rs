@@ -13,12 +13,7 @@ fn text<'a>(answer: &'a Value, field: &str) -> &'a str {
     answer[field].as_str().expect("a text")
 }
 
-async fn save(
-    server: &TestServer,
-    path: &str,
-    token: &str,
-    body: Value,
-) -> test_server::server::Answer {
+async fn save(server: &TestServer, path: &str, token: &str, body: Value) -> test_server::server::Answer {
     server.send(with_json("PATCH", path, token, &body)).await
 }
 
@@ -37,10 +32,7 @@ async fn a_draft_is_private_and_becomes_one_event() {
 
     let otto = server.token("otto", "organizer").await;
     server.get(&path, &otto).await.refused(404, "DRAFT_UNKNOWN");
-    server
-        .delete(&path, &otto)
-        .await
-        .refused(404, "DRAFT_UNKNOWN");
+    server.delete(&path, &otto).await.refused(404, "DRAFT_UNKNOWN");
     let theirs = server.get(DRAFTS, &otto).await.expect(200);
     assert_eq!(theirs["drafts"], json!([]));
     let oscar = server.token("oscar", "operator").await;
@@ -67,22 +59,15 @@ async fn a_draft_is_private_and_becomes_one_event() {
     let made = made.expect(201);
     let again = server.keyed(EVENTS, &olga, key, event).await.expect(201);
     assert_eq!(made["event_id"], again["event_id"]);
-    let shown = server
-        .get(&format!("{EVENTS}/{}", text(&made, "event_id")), "")
-        .await;
+    let shown = server.get(&format!("{EVENTS}/{}", text(&made, "event_id")), "").await;
     assert_eq!(shown.expect(200), checked);
 
     let old = format!("{path}?revision=1");
-    server
-        .delete(&old, &olga)
-        .await
-        .refused(409, "DRAFT_CHANGED");
+    server.delete(&old, &olga).await.refused(409, "DRAFT_CHANGED");
     assert_eq!(server.delete(&path, &olga).await.status, 204);
     server.get(&path, &olga).await.refused(404, "DRAFT_UNKNOWN");
 
-    let own = server
-        .get("/api/v1/organizer/events?order=start", &olga)
-        .await;
+    let own = server.get("/api/v1/organizer/events?order=start", &olga).await;
     assert_eq!(own.expect(200)["events"][0]["event_id"], made["event_id"]);
     let theirs = server.get("/api/v1/organizer/events", &otto).await;
     assert_eq!(theirs.expect(200)["events"], json!([]));
@@ -118,14 +103,7 @@ async fn a_draft_need_not_be_finished_but_has_no_field_that_an_event_cannot_have
 /// Whether two events differ in their dates only.
 fn without_dates(event: &Value) -> Value {
     let mut event = event.clone();
-    for field in [
-        "event_id",
-        "slug",
-        "production_id",
-        "opens_at",
-        "about",
-        "sale",
-    ] {
+    for field in ["event_id", "slug", "production_id", "opens_at", "about", "sale"] {
         event[field] = Value::Null;
     }
     event
@@ -138,13 +116,9 @@ async fn a_copy_has_the_same_hall_and_prices_and_its_times_move_along() {
     let plan = serde_json::to_value(Example::Theatre.chart()).expect("plain data");
     let chart = server.post("/api/v1/charts", &olga, plan).await.expect(201);
     let mut in_hall = example();
-    in_hall
-        .as_object_mut()
-        .expect("an object")
-        .remove("sections");
+    in_hall.as_object_mut().expect("an object").remove("sections");
     in_hall["chart"] = chart["chart_id"].clone();
-    in_hall["ticket_types"] =
-        json!([{"name": "Adults"}, {"name": "Companions", "companion": true}]);
+    in_hall["ticket_types"] = json!([{"name": "Adults"}, {"name": "Companions", "companion": true}]);
     let categories = chart["categories"].as_array().expect("categories").iter();
     let prices = categories.enumerate().map(|(at, category)| {
         let key = text(category, "key").to_owned();
@@ -165,10 +139,7 @@ async fn a_copy_has_the_same_hall_and_prices_and_its_times_move_along() {
         let copy = server.post(DRAFTS, &olga, copy).await.expect(201);
         let event = copy["event"].clone();
         assert_eq!(event["about"]["doors_at"], "2027-10-31T17:45:00.000Z");
-        assert_eq!(
-            event["about"]["doors"][0]["from"],
-            "2027-10-31T18:00:00.000Z"
-        );
+        assert_eq!(event["about"]["doors"][0]["from"], "2027-10-31T18:00:00.000Z");
         let again = server.post(EVENTS, &olga, event).await.expect(201);
         let show = async |id| server.get(&format!("{EVENTS}/{id}"), "").await.expect(200);
         let (first, second) = (show(id).await, show(text(&again, "event_id")).await);
@@ -182,8 +153,7 @@ async fn a_copy_has_the_same_hall_and_prices_and_its_times_move_along() {
         assert_eq!(seats(id).await, seats(text(&again, "event_id")).await);
 
         let opens_at = json!("2027-09-01T08:00:00.000Z");
-        let together =
-            json!({"copy_of": id, "starts_at": "2027-10-31T18:30:00Z", "opens_at": opens_at});
+        let together = json!({"copy_of": id, "starts_at": "2027-10-31T18:30:00Z", "opens_at": opens_at});
         let together = server.post(DRAFTS, &olga, together).await.expect(201);
         assert_eq!(together["event"]["opens_at"], opens_at);
         let wrong = json!({"copy_of": id, "starts_at": "2027-10-31T18:30:00Z", "opens_at": "soon"});

@@ -75,10 +75,7 @@ async fn a_free_child_and_a_paid_adult_need_a_payment_method() {
     };
     assert_eq!(choose(["Child", "Adult", "Child"]).await, 5_000);
     let refused = server.post(&pay, &ann, json!({})).await;
-    assert_eq!(
-        refused.refused(400, "BODY_INVALID")["field"],
-        "payment_method"
-    );
+    assert_eq!(refused.refused(400, "BODY_INVALID")["field"], "payment_method");
     let held = server.get(&order, &ann).await.expect(200);
     assert_eq!(
         (&held["status"], &held["attempts_left"]),

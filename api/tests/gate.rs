@@ -42,17 +42,9 @@ impl Evening {
 
     pub async fn setup(&self, door: &str) -> String {
         let path = format!("/api/v1/events/{}/gate/setups", self.event);
-        let setup = self
-            .server
-            .post(&path, &self.organizer, json!({"door": door}))
-            .await;
+        let setup = self.server.post(&path, &self.organizer, json!({"door": door})).await;
         let setup = setup.expect(201);
-        assert!(
-            setup["qr_svg"]
-                .as_str()
-                .expect("an image")
-                .starts_with("<svg")
-        );
+        assert!(setup["qr_svg"].as_str().expect("an image").starts_with("<svg"));
         setup["setup_code"].as_str().expect("a code").to_owned()
     }
 
@@ -70,10 +62,7 @@ impl Evening {
         for (field, value) in more.as_object().into_iter().flatten() {
             scan[field] = value.clone();
         }
-        let answer = self
-            .server
-            .post(SCANS, phone, json!({"scans": [scan]}))
-            .await;
+        let answer = self.server.post(SCANS, phone, json!({"scans": [scan]})).await;
         answer.expect(200)["results"][0].clone()
     }
 
@@ -88,10 +77,7 @@ async fn a_copied_ticket_admits_one_person_whichever_code_and_door_they_use() {
     let (north, south) = (evening.phone("North").await, evening.phone("South").await);
     let first = evening.scan(&north, 1, evening.code(0), json!({})).await;
     assert_eq!(first["result"], "admitted");
-    assert!(
-        first["seat"].is_string() && first["section"].is_string(),
-        "{first}"
-    );
+    assert!(first["seat"].is_string() && first["section"].is_string(), "{first}");
     // The answer was lost.
     let again = evening.scan(&north, 1, evening.code(0), json!({})).await;
     assert_eq!(again["result"], "admitted");
@@ -123,15 +109,8 @@ async fn a_copied_ticket_admits_one_person_whichever_code_and_door_they_use() {
         assert_eq!(late["result"], "clash");
     }
     let path = format!("/api/v1/events/{}/attendance", evening.event);
-    let shown = evening
-        .server
-        .get(&path, &evening.organizer)
-        .await
-        .expect(200);
-    assert_eq!(
-        (&shown["people_in"], &shown["missing"]),
-        (&json!(2), &json!(1))
-    );
+    let shown = evening.server.get(&path, &evening.organizer).await.expect(200);
+    assert_eq!((&shown["people_in"], &shown["missing"]), (&json!(2), &json!(1)));
     let clashes = shown["clashes"].as_array().expect("clashes");
     assert_eq!(clashes.len(), 1);
     let doors = clashes[0]["entries"].as_array().expect("entries").iter();
@@ -143,8 +122,7 @@ async fn a_copied_ticket_admits_one_person_whichever_code_and_door_they_use() {
 async fn each_code_that_does_not_admit_gets_its_own_answer() {
     let evening = Evening::new().await;
     let phone = evening.phone("North").await;
-    let result =
-        async |id, code: &str| evening.scan(&phone, id, code, json!({})).await["result"].clone();
+    let result = async |id, code: &str| evening.scan(&phone, id, code, json!({})).await["result"].clone();
     for (id, code) in (1..).zip([
         "",
         "https://example.org/menu",
@@ -160,8 +138,7 @@ async fn each_code_that_does_not_admit_gets_its_own_answer() {
         .server
         .event(|event| {
             event["name"] = "Another".into();
-            event["about"] =
-                json!({"starts_at": "2030-12-19T18:30:00Z", "time_zone": "Europe/Berlin"});
+            event["about"] = json!({"starts_at": "2030-12-19T18:30:00Z", "time_zone": "Europe/Berlin"});
         })
         .await;
     drop(other);
@@ -169,22 +146,13 @@ async fn each_code_that_does_not_admit_gets_its_own_answer() {
     let path = format!("/api/v1/tickets/{}", tickets[0]);
     let foreign = evening.server.get(&path, &evening.buyer).await.expect(200);
     let answer = evening
-        .scan(
-            &phone,
-            20,
-            foreign["code"].as_str().expect("a code"),
-            json!({}),
-        )
+        .scan(&phone, 20, foreign["code"].as_str().expect("a code"), json!({}))
         .await;
     assert_eq!(
         (&answer["result"], &answer["event"]),
         (&json!("other_event"), &json!("Another"))
     );
-    assert!(
-        answer["event_starts_at"]
-            .to_string()
-            .contains("2030-12-19T18:30")
-    );
+    assert!(answer["event_starts_at"].to_string().contains("2030-12-19T18:30"));
     assert_eq!(answer["event_time_zone"], "Europe/Berlin");
     let event = evening.server.get("/api/v1/gate/event", &phone).await;
     let date = json!({"id_prefix": another.replace('-', "")[..16], "starts_at": answer["event_starts_at"], "time_zone": "Europe/Berlin"});
@@ -206,24 +174,14 @@ async fn each_code_that_does_not_admit_gets_its_own_answer() {
         .post(&format!("{path}/renew"), &evening.buyer, renew)
         .await
         .expect(200);
-    assert_eq!(
-        (&renewed["revision"], &renewed["code"]),
-        (&json!(1), &again["code"])
-    );
+    assert_eq!((&renewed["revision"], &renewed["code"]), (&json!(1), &again["code"]));
     assert_eq!(result(30, evening.code(1)).await, "renewed");
-    assert_eq!(
-        result(31, renewed["code"].as_str().expect("a code")).await,
-        "admitted"
-    );
+    assert_eq!(result(31, renewed["code"].as_str().expect("a code")).await, "admitted");
 
     let refund = json!({"ticket_ids": [evening.tickets[0]["ticket_id"]]});
     let order = evening.tickets[0]["order_id"].as_str().expect("an id");
     let path = format!("/api/v1/orders/{order}/refund");
-    evening
-        .server
-        .post(&path, &evening.organizer, refund)
-        .await
-        .expect(202);
+    evening.server.post(&path, &evening.organizer, refund).await.expect(202);
     // The seat's shard learns of the refund a moment later.
     let path = format!(
         "/api/v1/tickets/{}",
@@ -239,8 +197,7 @@ async fn each_code_that_does_not_admit_gets_its_own_answer() {
 async fn a_door_sends_people_to_the_door_that_serves_their_seats() {
     let evening = Evening::new().await;
     let section = evening.tickets[0]["section"].clone();
-    let doors =
-        json!([{"name": "North", "sections": ["Floor"]}, {"name": "South", "sections": [section]}]);
+    let doors = json!([{"name": "North", "sections": ["Floor"]}, {"name": "South", "sections": [section]}]);
     let change = json!({"about": {"doors": doors, "re_entry": true}});
     let path = format!("/api/v1/events/{}", evening.event);
     let change = with_json("PATCH", &path, &evening.organizer, &change);
@@ -253,9 +210,7 @@ async fn a_door_sends_people_to_the_door_that_serves_their_seats() {
     );
     let right = evening.scan(&south, 2, evening.code(0), json!({})).await;
     assert_eq!(right["result"], "admitted");
-    let exit = evening
-        .scan(&north, 3, evening.code(0), json!({"kind": "exit"}))
-        .await;
+    let exit = evening.scan(&north, 3, evening.code(0), json!({"kind": "exit"})).await;
     assert_eq!(exit["result"], "left");
     let back = evening.scan(&south, 4, evening.code(0), json!({})).await;
     assert_eq!(back["result"], "admitted");
@@ -311,11 +266,8 @@ async fn a_ticket_that_is_tried_before_the_doors_open_stays_unused() {
     let event = evening.server.get("/api/v1/gate/event", &main).await;
     assert_eq!(event.expect(200)["doors"], about["doors"]);
 
-    let enter = async |phone: &str, id: u128, ticket: usize| {
-        evening
-            .scan(phone, id, evening.code(ticket), json!({}))
-            .await
-    };
+    let enter =
+        async |phone: &str, id: u128, ticket: usize| evening.scan(phone, id, evening.code(ticket), json!({})).await;
     let refused = enter(&main, 1, 0).await;
     assert_eq!(
         (&refused["result"], &refused["opens_at"], &refused["doors"]),
@@ -353,15 +305,9 @@ async fn without_a_door_time_doors_open_a_day_before_the_start() {
     let in_hours = |hours: u64| text::time(ledger::Timestamp(now + hours * 3_600_000));
     let (path, start) = (format!("/api/v1/events/{}", evening.event), in_hours(25));
     let change = json!({"about": {"starts_at": start}});
-    server
-        .patch(&path, &evening.organizer, change)
-        .await
-        .expect(200);
+    server.patch(&path, &evening.organizer, change).await.expect(200);
     let early = evening.scan(&phone, 1, evening.code(0), json!({})).await;
-    assert_eq!(
-        [&early["result"], &early["opens_at"]],
-        ["too_early", &*in_hours(1)]
-    );
+    assert_eq!([&early["result"], &early["opens_at"]], ["too_early", &*in_hours(1)]);
     // Phones without a connection and relays decide by this field.
     let event = server.get("/api/v1/gate/event", &phone).await.expect(200);
     assert_eq!(event["doors_at"], in_hours(1));
@@ -382,10 +328,7 @@ async fn a_setup_code_is_for_one_phone_and_its_key_for_one_event() {
     let photographed = server.post(DEVICES, "", pair("0b")).await;
     photographed.refused(409, "SETUP_CODE_USED");
     let wrong = json!({"setup_code": &code[1..], "device": "0a".repeat(32)});
-    server
-        .post(DEVICES, "", wrong)
-        .await
-        .refused(422, "SETUP_CODE_INVALID");
+    server.post(DEVICES, "", wrong).await.refused(422, "SETUP_CODE_INVALID");
 
     let key = first["token"].as_str().expect("a key");
     let event = server.get("/api/v1/gate/event", key).await.expect(200);
@@ -432,15 +375,9 @@ async fn the_changes_name_the_type_of_a_ticket_that_is_newer_than_the_list() {
 async fn the_list_for_doors_names_nobody_without_their_code() {
     let evening = Evening::new().await;
     let phone = evening.phone("North").await;
-    let list = evening
-        .server
-        .get("/api/v1/gate/tickets", &phone)
-        .await
-        .expect(200);
+    let list = evening.server.get("/api/v1/gate/tickets", &phone).await.expect(200);
     assert_eq!(list["count"], 2);
-    let seat = evening.tickets[0]["place"]["seat_label"]
-        .as_str()
-        .expect("a seat");
+    let seat = evening.tickets[0]["place"]["seat_label"].as_str().expect("a seat");
     assert!(!list.to_string().contains(&format!(" {seat}")));
     let bytes = |field: &str| {
         use base64::Engine;
@@ -464,8 +401,7 @@ async fn the_list_for_doors_names_nobody_without_their_code() {
         .open_in_place(nonce, ring::aead::Aad::empty(), &mut sealed)
         .expect("the code opens it");
     let place = &evening.tickets[1]["place"];
-    let label =
-        [&place["row_label"], &place["seat_label"]].map(|part| part.as_str().expect("a label"));
+    let label = [&place["row_label"], &place["seat_label"]].map(|part| part.as_str().expect("a label"));
     let plain = String::from_utf8_lossy(plain).into_owned();
     assert_eq!(plain.lines().next(), Some(&*label.join(" ")));
 }
@@ -476,21 +412,13 @@ async fn the_earlier_offline_scan_is_the_entry_and_a_used_ticket_fails_the_check
     let (server, olga) = (&evening.server, &evening.organizer);
     for (id, door, ago_s) in [(1, "North", 60), (2, "South", 600)] {
         let at = text::time(ledger::Timestamp((server.now_s() - ago_s) * 1_000));
-        let (phone, offline) = (
-            evening.phone(door).await,
-            json!({"offline": true, "at": at}),
-        );
+        let (phone, offline) = (evening.phone(door).await, json!({"offline": true, "at": at}));
         evening.scan(&phone, id, evening.code(0), offline).await;
     }
     let path = format!("/api/v1/events/{}/attendance", evening.event);
     let attendance = server.get(&path, olga).await.expect(200);
     let clash = &attendance["clashes"][0];
-    let entries = [0, 1].map(|at| {
-        json!([
-            clash["entries"][at]["door"],
-            clash["entries"][at]["is_clash"]
-        ])
-    });
+    let entries = [0, 1].map(|at| json!([clash["entries"][at]["door"], clash["entries"][at]["is_clash"]]));
     assert_eq!(entries, [json!(["South", false]), json!(["North", true])]);
 
     let order = clash["order_id"].as_str().expect("an id");

@@ -26,26 +26,18 @@ impl Plan {
     fn read(text: &str) -> Self {
         let plan: Value = serde_json::from_str(text).expect("JSON");
         let list = |value: &Value| value.as_array().expect("a list").clone();
-        let rows = list(&plan["zones"])
-            .into_iter()
-            .flat_map(|zone| list(&zone["rows"]));
+        let rows = list(&plan["zones"]).into_iter().flat_map(|zone| list(&zone["rows"]));
         let rows = rows.map(|row| {
             let chairs = list(&row["seats"]).into_iter().map(|seat| {
                 let text = |value: &Value| value.as_str().expect("a text").to_owned();
                 let number = |value: &Value| value.as_f64().expect("a number");
                 let at = &seat["position"];
-                let label = format!(
-                    "{} {}",
-                    text(&row["row_number"]),
-                    text(&seat["seat_number"])
-                );
+                let label = format!("{} {}", text(&row["row_number"]), text(&seat["seat_number"]));
                 (label, (number(&at["x"]), number(&at["y"])))
             });
             chairs.collect()
         });
-        Self {
-            rows: rows.collect(),
-        }
+        Self { rows: rows.collect() }
     }
 
     /// Whether two chairs of one row stand side by side: no further apart than the closest chairs of the row, and a bit.
@@ -56,11 +48,7 @@ impl Plan {
                 return false;
             };
             let all = || row.values().enumerate();
-            let pairs = all().flat_map(|(at, one)| {
-                all()
-                    .skip(at + 1)
-                    .map(move |(_, other)| distance(one, other))
-            });
+            let pairs = all().flat_map(|(at, one)| all().skip(at + 1).map(move |(_, other)| distance(one, other)));
             distance(first, second) < 1.4 * pairs.fold(f64::INFINITY, f64::min)
         })
     }
@@ -72,9 +60,7 @@ impl Plan {
         });
         labels.into_iter().any(|row| {
             let pairs = row.iter().flat_map(|a| row.iter().map(move |b| (a, b)));
-            pairs
-                .filter(|(a, b)| a < b)
-                .any(|(a, b)| self.are_neighbours(a, b))
+            pairs.filter(|(a, b)| a < b).any(|(a, b)| self.are_neighbours(a, b))
         })
     }
 }
@@ -86,12 +72,7 @@ async fn event_in_town_hall(server: &TestServer) -> String {
     let chart = server.post("/api/v1/charts", &olga, plan).await.expect(201);
     assert_eq!(chart["places"], 330);
     let categories = chart["categories"].as_array().expect("categories").iter();
-    let prices = categories.map(|category| {
-        (
-            category["key"].as_str().expect("a key").to_owned(),
-            json!(2_000),
-        )
-    });
+    let prices = categories.map(|category| (category["key"].as_str().expect("a key").to_owned(), json!(2_000)));
     let prices: serde_json::Map<String, Value> = prices.collect();
     let chart = chart["chart_id"].clone();
     server
@@ -110,11 +91,7 @@ async fn event_in_town_hall(server: &TestServer) -> String {
 async fn a_seating_plan_of_pretix_becomes_a_sold_out_event() {
     let server = TestServer::start().await;
     let plan = Plan::read(TOWN_HALL);
-    let mut free: BTreeSet<String> = plan
-        .rows
-        .iter()
-        .flat_map(|row| row.keys().cloned())
-        .collect();
+    let mut free: BTreeSet<String> = plan.rows.iter().flat_map(|row| row.keys().cloned()).collect();
     // Labels are unique in this plan, because the rows of the balcony have numbers.
     assert_eq!(free.len(), 330);
     let event = event_in_town_hall(&server).await;
@@ -145,10 +122,7 @@ async fn a_seating_plan_of_pretix_becomes_a_sold_out_event() {
             pairs += 1;
         }
         for label in &labels {
-            assert!(
-                free.remove(label),
-                "{label} is not painted in the hall, or sold twice"
-            );
+            assert!(free.remove(label), "{label} is not painted in the hall, or sold twice");
         }
         let pay = format!("/api/v1/orders/{}/pay", read(&order, "order_id"));
         let paid = server
@@ -159,11 +133,7 @@ async fn a_seating_plan_of_pretix_becomes_a_sold_out_event() {
         for ticket in paid["ticket_ids"].as_array().expect("tickets") {
             let path = format!("/api/v1/tickets/{}", ticket.as_str().expect("an id"));
             let ticket = server.get(&path, &ann).await.expect(200);
-            signed.push(
-                verify(&read(&ticket, "token"), &keys)
-                    .expect("a genuine ticket")
-                    .s,
-            );
+            signed.push(verify(&read(&ticket, "token"), &keys).expect("a genuine ticket").s);
         }
         let painted = seats.iter().zip(&labels);
         let painted = painted.map(|(seat, label)| format!("{} {label}", read(seat, "block")));
@@ -186,8 +156,7 @@ async fn faults_of_a_plan_name_block_row_and_seat_and_nothing_is_stored() {
         })
     };
     let row = |label: &str, y: u32, change: fn(&mut Value)| {
-        let mut row =
-            json!({"label": label, "at": [[100, y], [150, y], [200, y]], "category": "A"});
+        let mut row = json!({"label": label, "at": [[100, y], [150, y], [200, y]], "category": "A"});
         change(&mut row);
         row
     };
@@ -195,10 +164,7 @@ async fn faults_of_a_plan_name_block_row_and_seat_and_nothing_is_stored() {
     for (what, rows, place) in [
         (
             "a number twice",
-            json!([
-                ok,
-                row("B", 200, |row| row["numbers"] = json!(["1", "2", "2"]))
-            ]),
+            json!([ok, row("B", 200, |row| row["numbers"] = json!(["1", "2", "2"]))]),
             json!({"block": "Stalls", "row": "B", "seat": "2"}),
         ),
         (
@@ -215,8 +181,7 @@ async fn faults_of_a_plan_name_block_row_and_seat_and_nothing_is_stored() {
             "a companion that does not name the other chair",
             json!([
                 ok,
-                row("B", 200, |row| row["seats"] =
-                    json!({"3": {"companions": ["2"]}}))
+                row("B", 200, |row| row["seats"] = json!({"3": {"companions": ["2"]}}))
             ]),
             json!({"block": "Stalls", "row": "B", "seat": "3"}),
         ),
@@ -242,13 +207,8 @@ async fn faults_notes_and_refused_fields_have_a_cause_beside_their_text() {
     let server = TestServer::start().await;
     let olga = server.token("olga", "organizer").await;
     let upload = |table: &'static str| {
-        let request =
-            http::Request::post("/api/v1/charts").header("authorization", format!("Bearer {olga}"));
-        server.send(
-            request
-                .body(axum::body::Body::from(table))
-                .expect("a request"),
-        )
+        let request = http::Request::post("/api/v1/charts").header("authorization", format!("Bearer {olga}"));
+        server.send(request.body(axum::body::Body::from(table)).expect("a request"))
     };
     let refused = upload("row,number,category\nA,1,Front\nB,1,\n").await;
     let expected = json!([{
@@ -272,8 +232,7 @@ async fn faults_notes_and_refused_fields_have_a_cause_beside_their_text() {
     assert_eq!(problem["cause"], json!({"code": "missing", "name": "name"}));
 
     let path = format!("/api/v1/events/{}", event_in_town_hall(&server).await);
-    let change =
-        json!({"about": {"starts_at": "2001-01-01T20:00:00Z", "time_zone": "Europe/Berlin"}});
+    let change = json!({"about": {"starts_at": "2001-01-01T20:00:00Z", "time_zone": "Europe/Berlin"}});
     let problem = server.patch(&path, &olga, change).await;
     let problem = problem.refused(422, "FIELD_INVALID");
     assert_eq!(problem["detail"], "a time in the future");
@@ -326,15 +285,9 @@ async fn an_event_that_is_changed_keeps_its_orders_and_tells_their_buyers() {
     let order = server.post(RESERVE, &ann, want).await.expect(201);
     let path = format!("/api/v1/events/{event}");
     let change = json!({"venue": "Harbour Hall", "about": {"description": "New stage."}});
-    let changed = server
-        .send(with_json("PATCH", &path, &olga, &change))
-        .await
-        .expect(200);
+    let changed = server.send(with_json("PATCH", &path, &olga, &change)).await.expect(200);
     assert_eq!(changed["announced"], json!(["venue"]));
-    let again = server
-        .send(with_json("PATCH", &path, &olga, &change))
-        .await
-        .expect(200);
+    let again = server.send(with_json("PATCH", &path, &olga, &change)).await.expect(200);
     assert_eq!(
         (&again["version"], &again["announced"]),
         (&changed["version"], &json!([]))
@@ -344,10 +297,7 @@ async fn an_event_that_is_changed_keeps_its_orders_and_tells_their_buyers() {
         (&shown["venue"], &shown["about"]["description"]),
         (&json!("Harbour Hall"), &json!("New stage."))
     );
-    let pay = format!(
-        "/api/v1/orders/{}/pay",
-        order["order_id"].as_str().expect("an id")
-    );
+    let pay = format!("/api/v1/orders/{}/pay", order["order_id"].as_str().expect("an id"));
     server
         .post(&pay, &ann, json!({"payment_method": "pm_ok"}))
         .await
@@ -366,20 +316,13 @@ async fn a_client_that_asks_for_all_ways_is_refused_and_others_get_theirs() {
     let server = TestServer::start().await;
     let olga = server.token("olga", "organizer").await;
     let stadium = json!(Example::Stadium.chart());
-    let chart = server
-        .post("/api/v1/charts", &olga, stadium)
-        .await
-        .expect(201);
+    let chart = server.post("/api/v1/charts", &olga, stadium).await.expect(201);
     let (chart, sections) = (&chart["chart_id"], &chart["sections"]);
     let chart = chart.as_str().expect("an id");
     let id = DocumentId(catalogue::text::parse_id(chart).expect("an id"));
     let hall = server.state.hall(id).expect("it was uploaded");
     // One search finds the ways to a whole row.
-    let sections = sections
-        .as_array()
-        .expect("names")
-        .iter()
-        .filter_map(Value::as_str);
+    let sections = sections.as_array().expect("names").iter().filter_map(Value::as_str);
     let seats = sections.flat_map(|section| (1..20).map(move |row| format!("{section}-{row}-1")));
     let seats: Vec<String> = seats.filter(|seat| hall.chair(seat).is_some()).collect();
     let ask = |peer: &str, seat: usize| {
@@ -411,16 +354,10 @@ async fn organizers_delete_their_own_documents_and_operators_all() {
     let upload = async || {
         let plan: Value = serde_json::from_str(TOWN_HALL).expect("JSON");
         let chart = server.post("/api/v1/charts", &olga, plan).await.expect(201);
-        format!(
-            "/api/v1/charts/{}",
-            chart["chart_id"].as_str().expect("an id")
-        )
+        format!("/api/v1/charts/{}", chart["chart_id"].as_str().expect("an id"))
     };
     let chart = upload().await;
-    server
-        .delete(&chart, &oscar)
-        .await
-        .refused(403, "FORBIDDEN");
+    server.delete(&chart, &oscar).await.refused(403, "FORBIDDEN");
     assert_eq!(server.delete(&chart, &olga).await.status, 204);
     let chart = upload().await;
     assert_eq!(server.delete(&chart, &root).await.status, 204);

@@ -28,9 +28,7 @@ async fn holds(server: &TestServer, olga: &str, order: &str) -> Value {
     let history = server.get(&format!("{ORDERS}/{order}/history"), olga).await;
     let history = history.expect(200);
     let holds = history["refund_holds"].as_array().into_iter().flatten();
-    holds
-        .map(|it| json!([it["reason"], it["stops_payout"]]))
-        .collect()
+    holds.map(|it| json!([it["reason"], it["stops_payout"]])).collect()
 }
 
 /// Waits until the provider has these refunds of the order.
@@ -55,16 +53,10 @@ async fn a_payout_counts_an_unreported_refund_of_the_exchanged_order() {
 
     server.gateway.refund_in_dashboard(&dates.order, 2_000);
     let refused = dates.post(&new, "payout", &amount(10_000)).await;
-    assert_eq!(
-        refused.refused(409, "PRICE_CHANGED")["price"]["amount"],
-        8_000
-    );
+    assert_eq!(refused.refused(409, "PRICE_CHANGED")["price"]["amount"], 8_000);
     server.gateway.refund_in_dashboard(&dates.order, 1_000);
     let refused = refund(server, olga, &new, json!({"paid_otherwise": true})).await;
-    assert_eq!(
-        refused.refused(409, "PRICE_CHANGED")["price"]["amount"],
-        7_000
-    );
+    assert_eq!(refused.refused(409, "PRICE_CHANGED")["price"]["amount"], 7_000);
 
     dates.post(&new, "payout", &amount(7_000)).await.expect(200);
     assert_eq!(dates.money(&new, "paid_out").await, 7_000);
@@ -81,8 +73,7 @@ async fn without_the_provider_tickets_are_voided_and_no_value_leaves() {
     let new = dates.exchange(&dates.request(0, "A-1-2", 11_000)).await;
 
     *server.gateway.down.lock().expect("no panics") = true;
-    let for_credit =
-        json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
+    let for_credit = json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
     let listing = json!({"ticket_ids": tickets, "refund": stated["resale_refund"]});
     let mut refused = vec![
         server.post("/api/v1/returns", ann, for_credit).await,
@@ -152,13 +143,9 @@ async fn after_a_restore_no_request_pays_what_a_lost_file_may_have_paid() {
     server.backend.record_restore();
 
     let path = format!("{ORDERS}/{order}/move");
-    let mut cheaper =
-        json!({"tickets": [{"ticket_id": ticket, "seat_id": "B-2-1"}], "price": {"amount": 3_000}});
+    let mut cheaper = json!({"tickets": [{"ticket_id": ticket, "seat_id": "B-2-1"}], "price": {"amount": 3_000}});
     let refused = server.post(&path, olga, cheaper.clone()).await;
-    assert_eq!(
-        refused.refused(409, "BANK_CHECK_NEEDED")["field"],
-        "pay_out"
-    );
+    assert_eq!(refused.refused(409, "BANK_CHECK_NEEDED")["field"], "pay_out");
     cheaper["pay_out"] = json!(false);
     server.post(&path, olga, cheaper).await.expect(200);
 
@@ -166,22 +153,14 @@ async fn after_a_restore_no_request_pays_what_a_lost_file_may_have_paid() {
         let path = format!("/api/v1/orders/{order}/refund{query}");
         let refunded = server.post(&path, olga, json!({"pay_out": true})).await;
         let part = refunded.expect(status)["parts"][0].take();
-        assert_eq!(
-            json!([part["state"], part["amount"]["amount"]]),
-            json!(["owed", 3_000])
-        );
+        assert_eq!(json!([part["state"], part["amount"]["amount"]]), json!(["owed", 3_000]));
     }
     let close = json!({"paid_otherwise": true, "despite_dispute": true});
     let refused = refund(server, olga, order, close).await;
     refused.refused(409, "BANK_CHECK_NEEDED");
-    assert_eq!(
-        holds(server, olga, order).await,
-        json!([["payout_files", true]])
-    );
+    assert_eq!(holds(server, olga, order).await, json!([["payout_files", true]]));
 
-    let paid = server
-        .post(&format!("{in_cash}/refund"), olga, json!({}))
-        .await;
+    let paid = server.post(&format!("{in_cash}/refund"), olga, json!({})).await;
     assert_eq!(paid.expect(202)["parts"][0]["state"], "paid_out");
 }
 
@@ -196,9 +175,7 @@ async fn during_the_upgrade_claims_are_recorded_and_only_tills_pay() {
     let shown = holds(server, olga, &dates.order).await;
     assert_eq!(shown, json!([["upgrade", false]]));
     let in_cash = sell(server, olga, &dates.first, "A-2-1", "cash").await;
-    let paid = server
-        .post(&format!("{in_cash}/refund"), olga, json!({}))
-        .await;
+    let paid = server.post(&format!("{in_cash}/refund"), olga, json!({})).await;
     assert_eq!(paid.expect(202)["parts"][0]["state"], "paid_out");
     assert!(server.gateway.refunds_of(&dates.order).is_empty());
 
@@ -211,13 +188,8 @@ async fn nothing_is_refunded_while_the_shard_is_repaired() {
     let office = Office::open().await;
     let (server, olga) = (&office.server, &office.olga);
     let (order, _) = office.paid(1).await;
-    server
-        .backend
-        .close_copies_for_repair(&server.backend.copy().0);
+    server.backend.close_copies_for_repair(&server.backend.copy().0);
     let refused = refund(server, olga, &order, json!({"pay_out": false})).await;
     assert_eq!(refused.refused(503, "NOT_READY")["hold"], "repair");
-    assert_eq!(
-        holds(server, olga, &order).await,
-        json!([["repair", false]])
-    );
+    assert_eq!(holds(server, olga, &order).await, json!([["repair", false]]));
 }

@@ -28,11 +28,7 @@ impl TwoOrders {
 }
 
 impl History for TwoOrders {
-    fn orders_of(
-        &self,
-        buyer: BuyerId,
-        page: PageRequest<OrderId>,
-    ) -> Result<Listing<OrderLine>, HistoryError> {
+    fn orders_of(&self, buyer: BuyerId, page: PageRequest<OrderId>) -> Result<Listing<OrderLine>, HistoryError> {
         let OrderRef { order, event, .. } = self.order;
         let line = |order, closed| OrderLine {
             order,
@@ -42,20 +38,14 @@ impl History for TwoOrders {
         };
         let expired = line(OrderId(order.0 + 1), Some(CloseReason::Expired));
         let lines = [line(order, None), expired].into_iter();
-        let wanted = |line: &OrderLine| {
-            buyer == self.order.buyer && page.after.is_none_or(|after| after < line.order)
-        };
+        let wanted = |line: &OrderLine| buyer == self.order.buyer && page.after.is_none_or(|after| after < line.order);
         Ok(Listing {
             lines: lines.filter(wanted).take(page.limit).collect(),
             complete: true,
         })
     }
 
-    fn tickets_of(
-        &self,
-        buyer: BuyerId,
-        _: PageRequest<TicketId>,
-    ) -> Result<Listing<Ticket>, HistoryError> {
+    fn tickets_of(&self, buyer: BuyerId, _: PageRequest<TicketId>) -> Result<Listing<Ticket>, HistoryError> {
         let ticket = Ticket {
             id: TicketId::new(ShardId(1), 8),
             order: self.order.order,
@@ -88,16 +78,10 @@ async fn lists_are_readable_by_those_they_concern_once_the_read_model_is_ready()
     let ann = server.token("ann", "buyer").await;
     let bob = server.token("bob", "buyer").await;
     let olga = server.token("olga", "organizer").await;
-    server
-        .get("/api/v1/orders", &ann)
-        .await
-        .refused(503, "NOT_READY");
+    server.get("/api/v1/orders", &ann).await.refused(503, "NOT_READY");
 
     let want = json!({"event_id": event, "seat_ids": ["A-1-2"]});
-    let order = server
-        .post("/api/v1/seats/reserve", &ann, want)
-        .await
-        .expect(201);
+    let order = server.post("/api/v1/seats/reserve", &ann, want).await.expect(201);
     let id = |text: &str| uuid::Uuid::parse_str(text).expect("a UUID").as_u128();
     let order = OrderId(id(order["order_id"].as_str().expect("an id")));
     let buyer = buyer_of(&*server.context.backend, order).expect("the order is at its home");
@@ -133,14 +117,8 @@ async fn lists_are_readable_by_those_they_concern_once_the_read_model_is_ready()
     assert_eq!(tickets["complete"], json!(false));
 
     // Refusals: wrong roles, invalid queries.
-    server
-        .get("/api/v1/orders", &olga)
-        .await
-        .refused(403, "FORBIDDEN");
-    server
-        .get("/api/v1/orders", "")
-        .await
-        .refused(401, "UNAUTHENTICATED");
+    server.get("/api/v1/orders", &olga).await.refused(403, "FORBIDDEN");
+    server.get("/api/v1/orders", "").await.refused(401, "UNAUTHENTICATED");
     for query in ["?limit=0", "?limit=-1", "?limit=x", "?page=2"] {
         server
             .get(&format!("/api/v1/tickets{query}"), &ann)

@@ -5,9 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use base::read_model::{
-    History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest, subject_of,
-};
+use base::read_model::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest, subject_of};
 use catalogue::backend::{Backend, SYSTEM};
 use catalogue::feed::FeedLine;
 use catalogue::{AUDIT_RECORDS_MAX, Actor, AuditEntry, AuditRecord, CatalogueCommand, text};
@@ -41,19 +39,11 @@ impl Index {
 }
 
 impl History for Index {
-    fn orders_of(
-        &self,
-        _: BuyerId,
-        _: PageRequest<OrderId>,
-    ) -> Result<Listing<OrderLine>, HistoryError> {
+    fn orders_of(&self, _: BuyerId, _: PageRequest<OrderId>) -> Result<Listing<OrderLine>, HistoryError> {
         Err(HistoryError::NotReady)
     }
 
-    fn tickets_of(
-        &self,
-        _: BuyerId,
-        _: PageRequest<TicketId>,
-    ) -> Result<Listing<Ticket>, HistoryError> {
+    fn tickets_of(&self, _: BuyerId, _: PageRequest<TicketId>) -> Result<Listing<Ticket>, HistoryError> {
         Err(HistoryError::NotReady)
     }
 
@@ -72,16 +62,11 @@ impl History for Index {
         })
     }
 
-    fn audit_records(
-        &self,
-        id: u128,
-        action: Option<&str>,
-    ) -> Result<Vec<AuditRecord>, HistoryError> {
+    fn audit_records(&self, id: u128, action: Option<&str>) -> Result<Vec<AuditRecord>, HistoryError> {
         let (lines, id) = (self.lines(SYSTEM), text::id(id));
         let records = lines.iter().filter_map(|line| Some(&line.audit()?.record));
         let wanted = records.filter(|record| {
-            record.entry.about.contains(&id)
-                && action.is_none_or(|action| record.entry.action == action)
+            record.entry.about.contains(&id) && action.is_none_or(|action| record.entry.action == action)
         });
         Ok(wanted.cloned().collect())
     }
@@ -98,10 +83,7 @@ pub async fn fill_audit_log(server: &TestServer) {
             about: String::new(),
         };
         let (command, deadline) = (CatalogueCommand::AddAuditEntry, Duration::from_secs(1));
-        let added = server
-            .backend
-            .propose_catalogue(entry, command, deadline)
-            .await;
+        let added = server.backend.propose_catalogue(entry, command, deadline).await;
         assert!(added.is_ok_and(|added| added.outcome.is_ok()));
     }
 }
@@ -116,10 +98,7 @@ async fn an_order_keeps_its_history_when_other_work_fills_the_audit_log_and_the_
     let (order, tickets) = server.buy(&event, &ann, ["A-1-2"]).await;
     let (id, ticket) = (&*order_id(&order), tickets[0].as_str());
     let renew = format!("/api/v1/tickets/{ticket}/renew");
-    server
-        .post(&renew, &ann, json!({"revision": 0}))
-        .await
-        .expect(200);
+    server.post(&renew, &ann, json!({"revision": 0})).await.expect(200);
     let refund = format!("/api/v1/orders/{id}/refund");
     assert!(
         server
@@ -144,9 +123,7 @@ async fn an_order_keeps_its_history_when_other_work_fills_the_audit_log_and_the_
     index.catch_up(&server, shard).await;
     expect_lines("in both sources").await;
     fill_audit_log(&server).await;
-    server
-        .backend
-        .expire_facts(shard, server.backend.feed_range(shard).end);
+    server.backend.expire_facts(shard, server.backend.feed_range(shard).end);
     assert!(server.backend.audit_records(id).is_empty());
     expect_lines("only in the index").await;
 }

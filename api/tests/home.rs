@@ -76,10 +76,7 @@ async fn sales_count_on_their_day_by_currency_and_a_refund_lowers_that_day() {
     assert_eq!([&row["kind"], &row["name"]], ["dates", "Medea"]);
     assert_eq!(row["totals"]["revenue"][0]["amount"], 24_000);
     assert_eq!(days_ago(&row["tickets_by_day"]), [(3, 2)]);
-    assert_eq!(
-        [&row["gauges"][0]["sold"], &row["gauges"][1]["sold"]],
-        [2, 2]
-    );
+    assert_eq!([&row["gauges"][0]["sold"], &row["gauges"][1]["sold"]], [2, 2]);
     let production = row["production_id"].as_str().expect("an id");
     let dates = home(&server, &olga, &format!("production={production}")).await;
     assert_eq!(
@@ -103,9 +100,7 @@ async fn sales_count_on_their_day_by_currency_and_a_refund_lowers_that_day() {
     }
 
     name(&server, &olga, "Old Theatre").await;
-    for (role, events, tickets, currencies) in
-        [("gate", None, 3, 0), ("numbers", Some([&guest]), 1, 1)]
-    {
+    for (role, events, tickets, currencies) in [("gate", None, 3, 0), ("numbers", Some([&guest]), 1, 1)] {
         let email = format!("{role}@example.org");
         let mut invitation = json!({"email": email, "role": role});
         if let Some(events) = events {
@@ -115,11 +110,7 @@ async fn sales_count_on_their_day_by_currency_and_a_refund_lowers_that_day() {
         invited.await.expect(201);
         let theirs = home(&server, &organizer(&server, &email).await, "").await;
         let sold = days_ago(&theirs["tickets"]["days"]);
-        assert_eq!(
-            sold.iter().map(|(_, sold)| sold).sum::<i64>(),
-            tickets,
-            "{role}"
-        );
+        assert_eq!(sold.iter().map(|(_, sold)| sold).sum::<i64>(), tickets, "{role}");
         for revenue in [&theirs["revenue"], &theirs["totals"]["revenue"]] {
             assert_eq!(revenue.as_array().map(Vec::len), Some(currencies), "{role}");
         }
@@ -159,10 +150,7 @@ async fn totals_cover_all_pages_and_more_orders_cause_no_more_reads() {
     assert_eq!(reads().await, without_orders);
     let before = counter.load(Ordering::Relaxed);
     sell(&events[0], 3).await;
-    assert!(
-        counter.load(Ordering::Relaxed) > before,
-        "the counter works"
-    );
+    assert!(counter.load(Ordering::Relaxed) > before, "the counter works");
 
     let first = home(&server, &olga, "").await;
     let next = first["next"].as_str().expect("a second page");
@@ -172,9 +160,7 @@ async fn totals_cover_all_pages_and_more_orders_cause_no_more_reads() {
         assert_eq!([&page["upcoming"], &page["totals"]["tickets"]], [26, 54]);
     }
     assert!(second["next"].is_null());
-    let refused = server
-        .get("/api/v1/organizer/home?production=x", &olga)
-        .await;
+    let refused = server.get("/api/v1/organizer/home?production=x", &olga).await;
     assert_eq!(refused.json()["field"], "production");
 }
 
@@ -228,11 +214,7 @@ async fn a_festival_has_figures_by_day_product_and_tier() {
     let row = &shown["rows"][0];
     assert_eq!([&row["kind"], &row["tier_sold_out"]], ["festival", "Early"]);
     assert_eq!(row["gauges"][1], saturday);
-    assert_eq!(
-        days_ago(&shown["tickets"]["days"]),
-        [(0, 8)],
-        "extras are no tickets"
-    );
+    assert_eq!(days_ago(&shown["tickets"]["days"]), [(0, 8)], "extras are no tickets");
     assert_eq!(days_ago(&shown["revenue"][0]["days"]), [(0, 61_700)]);
 }
 
@@ -243,14 +225,8 @@ async fn a_cancelled_date_has_no_capacity() {
     let second = create(&server, json!({"name": "Medea", "date_of": first})).await;
     let olga = server.token("olga", "organizer").await;
     let before = home(&server, &olga, "").await;
-    let (sale, cancel) = (
-        format!("/api/v1/events/{second}/sale"),
-        json!({"action": "cancel"}),
-    );
+    let (sale, cancel) = (format!("/api/v1/events/{second}/sale"), json!({"action": "cancel"}));
     server.patch(&sale, &olga, cancel).await.expect(200);
     let after = home(&server, &olga, "").await;
-    assert_eq!(
-        after["rows"][0]["gauges"],
-        json!([before["rows"][0]["gauges"][0]])
-    );
+    assert_eq!(after["rows"][0]["gauges"], json!([before["rows"][0]["gauges"][0]]));
 }

@@ -12,14 +12,7 @@ use test_server::server::{Answer, example};
 
 const HOUSE: &str = "/api/v1/house";
 const MEMBERS: &str = "/api/v1/house/members";
-const ROLES: [&str; 6] = [
-    "everything",
-    "sale",
-    "box_office",
-    "cashier",
-    "gate",
-    "numbers",
-];
+const ROLES: [&str; 6] = ["everything", "sale", "box_office", "cashier", "gate", "numbers"];
 
 fn text<'a>(answer: &'a Value, field: &str) -> &'a str {
     answer[field].as_str().expect("a text")
@@ -97,12 +90,7 @@ async fn each_role_may_do_what_the_table_says() {
         ),
         ("GET", HOUSE.to_owned(), none.clone(), all),
         ("GET", path("/refunds"), none.clone(), all),
-        (
-            "PATCH",
-            own.clone(),
-            json!({"venue": "Hall"}),
-            &["everything", "sale"],
-        ),
+        ("PATCH", own.clone(), json!({"venue": "Hall"}), &["everything", "sale"]),
         (
             "PATCH",
             path("/sale"),
@@ -115,12 +103,7 @@ async fn each_role_may_do_what_the_table_says() {
             example(),
             &["everything", "sale"],
         ),
-        (
-            "POST",
-            "/api/v1/drafts".to_owned(),
-            json!({}),
-            &["everything", "sale"],
-        ),
+        ("POST", "/api/v1/drafts".to_owned(), json!({}), &["everything", "sale"]),
         ("GET", draft, none.clone(), &["everything", "sale"]),
         (
             "GET",
@@ -176,18 +159,8 @@ async fn each_role_may_do_what_the_table_says() {
             none.clone(),
             &["everything", "box_office", "cashier", "gate"],
         ),
-        (
-            "GET",
-            path("/attendees"),
-            none.clone(),
-            &["everything", "gate"],
-        ),
-        (
-            "GET",
-            path("/attendance"),
-            none.clone(),
-            &["everything", "gate"],
-        ),
+        ("GET", path("/attendees"), none.clone(), &["everything", "gate"]),
+        ("GET", path("/attendance"), none.clone(), &["everything", "gate"]),
         (
             "POST",
             path("/gate/setups"),
@@ -226,27 +199,15 @@ async fn each_role_may_do_what_the_table_says() {
         };
         for (role, token) in &members {
             let answer = send(token).await;
-            let refused = [
-                "ROLE_MISSING",
-                "ORDER_UNKNOWN",
-                "TICKET_UNKNOWN",
-                "DRAFT_UNKNOWN",
-            ];
+            let refused = ["ROLE_MISSING", "ORDER_UNKNOWN", "TICKET_UNKNOWN", "DRAFT_UNKNOWN"];
             let is_refused = refused.contains(&answer.error().as_str());
-            let what = format!(
-                "{method} {path} as {role}: {} {}",
-                answer.status,
-                answer.error()
-            );
+            let what = format!("{method} {path} as {role}: {} {}", answer.status, answer.error());
             assert_eq!(!is_refused, allowed.contains(role), "{what}");
             assert_ne!(answer.status, 500, "{what}");
         }
         if path.contains(&event) || path.contains("/orders/") {
             let answer = send(&stranger).await;
-            assert!(
-                matches!(answer.status.as_u16(), 403 | 404),
-                "{path}: {answer:?}"
-            );
+            assert!(matches!(answer.status.as_u16(), 403 | 404), "{path}: {answer:?}");
         }
     }
     // Lists contain what the role includes.
@@ -278,9 +239,7 @@ async fn a_cashier_sells_and_closes_their_till_and_gives_nothing_away() {
     free.refused(403, "ROLE_MISSING");
     let paid = server.post(&pay, &cleo, json!({"method": "cash"})).await;
     let tickets = paid.expect(200)["ticket_ids"].clone();
-    let found = server
-        .get(&format!("{office}/orders?text=ann"), &cleo)
-        .await;
+    let found = server.get(&format!("{office}/orders?text=ann"), &cleo).await;
     assert_eq!(found.expect(200)["orders"][0]["order_id"], json!(id));
 
     let reservations = format!("/api/v1/events/{event}/reservations");
@@ -289,10 +248,7 @@ async fn a_cashier_sells_and_closes_their_till_and_gives_nothing_away() {
     let group = |is_free| json!({"name": "Class", "tickets": lines(is_free), "until": until});
     let reserved = server.post(&reservations, &cleo, group(false)).await;
     let reserved = reserved.expect(201);
-    let change = format!(
-        "{office}/orders/{}/reservation",
-        text(&reserved, "order_id")
-    );
+    let change = format!("{office}/orders/{}/reservation", text(&reserved, "order_id"));
     let handed_over = json!({"ticket_ids": tickets, "email": "cleo@example.org"});
     for (path, body) in [
         (reservations, group(true)),
@@ -337,10 +293,7 @@ async fn a_removed_member_is_out_at_the_next_request() {
     assert_eq!(member["member_id"], again["member_id"]);
     let mails = server.get("/dev/mails", "").await.expect(200);
     let mail = &mails["mails"][0];
-    assert_eq!(
-        mail["subject"],
-        "You have been added to the team at Old <Theatre>"
-    );
+    assert_eq!(mail["subject"], "You have been added to the team at Old <Theatre>");
     assert!(text(mail, "text").contains("bob@example.org"), "{mail}");
 
     let token = organizer(&server, "bob@example.org").await;
@@ -364,10 +317,7 @@ async fn a_removed_member_is_out_at_the_next_request() {
     refused.refused(403, "ROLE_MISSING");
 
     assert_eq!(server.delete(&path, &olga).await.status, 204);
-    server
-        .get(&refunds, &token)
-        .await
-        .refused(401, "UNAUTHENTICATED");
+    server.get(&refunds, &token).await.refused(401, "UNAUTHENTICATED");
     let refused = sign_in(&server, "bob@example.org", "organizer").await;
     refused.refused(403, "FORBIDDEN");
     let members = members["members"].as_array().expect("a list");
@@ -395,9 +345,7 @@ async fn somebody_with_several_houses_names_one() {
     let create = async |house: &str| {
         let request = test_server::server::with_json("POST", "/api/v1/events", &ann, &example());
         let (mut parts, body) = request.into_parts();
-        parts
-            .headers
-            .insert("usher-house", house.parse().expect("a header"));
+        parts.headers.insert("usher-house", house.parse().expect("a header"));
         server.send(http::Request::from_parts(parts, body)).await
     };
     let for_theatre = create(&theatre).await.expect(201);
@@ -465,10 +413,7 @@ async fn a_house_speaks_for_itself_and_two_who_change_it_are_told() {
     let removed = json!({"revision": 1, "face": {"imprint": ""}});
     let removed = server.patch(HOUSE, &olga, removed).await.expect(200);
     assert_eq!(removed["face"].get("imprint"), None);
-    assert_eq!(
-        removed["face"]["name"], "Old <Theatre>",
-        "absent fields stay"
-    );
+    assert_eq!(removed["face"]["name"], "Old <Theatre>", "absent fields stay");
 }
 
 /// The default house used to be the one with the lowest id, so a stranger's invitation received the member's next drafts.
@@ -492,10 +437,7 @@ async fn a_later_invitation_does_not_change_the_default_house() {
             .patch(&member, own, json!({"role": "everything"}))
             .await
             .expect(200);
-        let draft = server
-            .post("/api/v1/drafts", &token, json!({}))
-            .await
-            .expect(201);
+        let draft = server.post("/api/v1/drafts", &token, json!({})).await.expect(201);
         let path = format!("/api/v1/drafts/{}", text(&draft, "draft_id"));
         server.get(&path, own).await.expect(200);
         assert!(server.get(&path, stranger).await.status.is_client_error());
@@ -623,11 +565,7 @@ async fn a_key_of_a_house_shares_its_events_but_cannot_change_the_house_or_reach
         events.push(format!("/api/v1/events/{}", text(&event, "event_id")));
     }
     let shared = [200, 200, 403];
-    for (caller, expected) in [
-        (&olga, shared),
-        (&of_house, shared),
-        (&of_name, [403, 403, 200]),
-    ] {
+    for (caller, expected) in [(&olga, shared), (&of_house, shared), (&of_name, [403, 403, 200])] {
         for (event, status) in events.iter().zip(expected) {
             let change = json!({"venue": "Hall"});
             server.patch(event, caller, change).await.expect(status);

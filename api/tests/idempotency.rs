@@ -23,13 +23,9 @@ fn seats(event: &str, count: u8) -> Value {
 async fn the_same_key_with_another_body_is_refused_and_changes_nothing() {
     let server = TestServer::start().await;
     let (event, olga) = house(&server).await;
-    let order = server
-        .post(COUNTER, &olga, seats(&event, 2))
-        .await
-        .expect(201);
+    let order = server.post(COUNTER, &olga, seats(&event, 2)).await.expect(201);
     let order = order["order_id"].as_str().expect("an id");
-    let closing =
-        |counted| json!({"till": "Foyer", "currency": "EUR", "opening": 0, "counted": counted});
+    let closing = |counted| json!({"till": "Foyer", "currency": "EUR", "opening": 0, "counted": counted});
     let voucher = |share| json!({"name": "Press", "single_codes": 2, "discount": {"share": share}});
     let cases = [
         (COUNTER.to_owned(), seats(&event, 2), seats(&event, 5)),
@@ -43,11 +39,7 @@ async fn the_same_key_with_another_body_is_refused_and_changes_nothing() {
             json!({"method": "cash"}),
             json!({"method": "free"}),
         ),
-        (
-            "/api/v1/organizer/closings".to_owned(),
-            closing(100),
-            closing(999),
-        ),
+        ("/api/v1/organizer/closings".to_owned(), closing(100), closing(999)),
         (
             format!("/api/v1/events/{event}/vouchers"),
             voucher(10_000),
@@ -65,10 +57,7 @@ async fn the_same_key_with_another_body_is_refused_and_changes_nothing() {
             assert!(answer.status.is_success(), "{path}: {}", answer.json());
         }
         let (_, catalogue, people) = server.backend.copy();
-        server
-            .keyed(&path, &olga, "7", other)
-            .await
-            .refused(422, REUSED);
+        server.keyed(&path, &olga, "7", other).await.refused(422, REUSED);
         let after = server.backend.copy();
         assert!(after.1 == catalogue && after.2 == people, "{path}");
     }
@@ -122,10 +111,7 @@ async fn a_reservation_with_a_promo_code_is_compared_with_the_first_one() {
 async fn a_request_that_a_release_without_bound_keys_has_answered_can_be_repeated() {
     let server = TestServer::start().await;
     let (event, olga) = house(&server).await;
-    let order = server
-        .post(COUNTER, &olga, seats(&event, 2))
-        .await
-        .expect(201);
+    let order = server.post(COUNTER, &olga, seats(&event, 2)).await.expect(201);
     let order = format!("{COUNTER}/{}", order["order_id"].as_str().expect("an id"));
     let closing = json!({"till": "Foyer", "currency": "EUR", "opening": 0, "counted": 0});
     let voucher = json!({"name": "Press", "single_codes": 2, "discount": {"share": 1_000}});
@@ -133,17 +119,9 @@ async fn a_request_that_a_release_without_bound_keys_has_answered_can_be_repeate
     let cases = [
         (COUNTER.to_owned(), seats(&event, 2), "order_id"),
         (format!("{order}/split"), split, "order_id"),
-        (
-            format!("{order}/notes"),
-            json!({"text": "once only"}),
-            "text",
-        ),
+        (format!("{order}/notes"), json!({"text": "once only"}), "text"),
         ("/api/v1/organizer/closings".to_owned(), closing, "number"),
-        (
-            format!("/api/v1/events/{event}/vouchers"),
-            voucher,
-            "number",
-        ),
+        (format!("/api/v1/events/{event}/vouchers"), voucher, "number"),
     ];
     for (path, body, field) in cases {
         // Such a release gave its services the key as it was sent.
@@ -155,9 +133,6 @@ async fn a_request_that_a_release_without_bound_keys_has_answered_can_be_repeate
         let again = server.keyed(&path, &olga, "7", body).await.json();
         assert_eq!(again[field], first[field], "{path}");
     }
-    let history = server
-        .get(&format!("{order}/history"), &olga)
-        .await
-        .expect(200);
+    let history = server.get(&format!("{order}/history"), &olga).await.expect(200);
     assert_eq!(history.to_string().matches("once only").count(), 1);
 }

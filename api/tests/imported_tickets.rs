@@ -31,30 +31,21 @@ async fn a_ticket_of_another_system_admits_once() {
     let checked = import(&evening, "?check=true&accept_seats=true", LIST)
         .await
         .expect(200);
-    assert_eq!(
-        (&checked["valid"], &checked["void"]),
-        (&json!(2), &json!(1))
-    );
+    assert_eq!((&checked["valid"], &checked["void"]), (&json!(2), &json!(1)));
     let (north, south) = (evening.phone("North").await, evening.phone("South").await);
     let scan = async |phone: &str, id, code: &str| evening.scan(phone, id, code, json!({})).await;
     assert_eq!(scan(&north, 1, "TK-0047").await["result"], "unknown");
 
     // The organizer imports the list, and a newer one of the same system.
     import(&evening, ANYWAY, LIST).await.expect(201);
-    let newer = LIST.replace(
-        "Bo Young;Parkett;F;13;bezahlt",
-        "Bo Young;Parkett;F;13;erstattet",
-    );
+    let newer = LIST.replace("Bo Young;Parkett;F;13;bezahlt", "Bo Young;Parkett;F;13;erstattet");
     let answer = import(&evening, "", &newer).await.expect(201);
     assert_eq!((&answer["valid"], &answer["void"]), (&json!(1), &json!(2)));
 
     let first = scan(&north, 2, "TK-0047").await;
     // This hall has no part with that name, so it belongs to the seat.
     let shown = ["result", "seat", "name"].map(|field| first[field].clone());
-    assert_eq!(
-        shown,
-        ["admitted", "Parkett F 12", "Zoe Adams"].map(Value::from)
-    );
+    assert_eq!(shown, ["admitted", "Parkett F 12", "Zoe Adams"].map(Value::from));
     // Typed by hand at another door.
     let copy = scan(&south, 3, "tk 0047").await;
     assert_eq!(
@@ -72,22 +63,11 @@ async fn a_ticket_of_another_system_admits_once() {
     // A lost phone could guess this code.
     assert_eq!(offline_details(&loaded, "TK-0047"), "Parkett F 12\n\n\n");
     let path = format!("/api/v1/events/{}/attendance", evening.event);
-    let attendance = evening
-        .server
-        .get(&path, &evening.organizer)
-        .await
-        .expect(200);
-    assert_eq!(
-        (&attendance["tickets"], &attendance["missing"]),
-        (&json!(3), &json!(2))
-    );
+    let attendance = evening.server.get(&path, &evening.organizer).await.expect(200);
+    assert_eq!((&attendance["tickets"], &attendance["missing"]), (&json!(3), &json!(2)));
 
     let path = format!("/api/v1/events/{}/imported-tickets", evening.event);
-    evening
-        .server
-        .delete(&path, &evening.organizer)
-        .await
-        .expect(204);
+    evening.server.delete(&path, &evening.organizer).await.expect(204);
     let forgotten = scan(&south, 6, "TK-0047").await;
     assert_eq!(
         (&forgotten["result"], &forgotten["name"]),
@@ -98,11 +78,9 @@ async fn a_ticket_of_another_system_admits_once() {
 #[tokio::test]
 async fn a_retail_barcode_admits_once_with_and_without_its_leading_zero() {
     let evening = Evening::new().await;
-    let list =
-        "Barcode,Name\n0412345678903,Ada Quill\n512345678900,Ben Orr\n0612345678907,Cy Best\n";
+    let list = "Barcode,Name\n0412345678903,Ada Quill\n512345678900,Ben Orr\n0612345678907,Cy Best\n";
     import(&evening, "", list).await.expect(201);
-    let newer =
-        "Barcode,Name,Status\n412345678903,Ada Quill,valid\n612345678907,Cy Best,cancelled\n";
+    let newer = "Barcode,Name,Status\n412345678903,Ada Quill,valid\n612345678907,Cy Best,cancelled\n";
     import(&evening, "", newer).await.expect(201);
     let north = evening.phone("North").await;
     let scans = [
@@ -124,22 +102,17 @@ async fn a_list_is_refused_only_if_it_would_be_misread() {
     let matches = "Barcode,Match,Section,Row,Seat\nM-1,Reds v Blues,North,A,1\nM-2,Reds v Blues,North,A,2\nM-3,Reds v Greens,North,A,1\n";
     let opponents = matches.replace("Reds v ", "");
     for (list, fault) in [(matches, "several_dates"), (&*opponents, "seats_in_groups")] {
-        let refusal = import(&evening, "", list)
-            .await
-            .refused(422, "TICKET_LIST_INVALID");
+        let refusal = import(&evening, "", list).await.refused(422, "TICKET_LIST_INVALID");
         assert_eq!(refusal["preview"]["faults"][0]["code"], fault);
     }
-    let chosen = import(
-        &evening,
-        "?valid=2:blues&void=2:greens&accept_seats=true",
-        &opponents,
-    )
-    .await
-    .expect(201);
+    let chosen = import(&evening, "?valid=2:blues&void=2:greens&accept_seats=true", &opponents)
+        .await
+        .expect(201);
     assert_eq!([&chosen["valid"], &chosen["void"]], [2, 1]);
 
     // `Bär` is a word of headings, and nothing shows that the last column matters.
-    let list = "Reference;Name;Origin\nR-801;Ada Quill;Shop\nR-802;Ben Orr;Shop\nR-803;Urs Bär;Club\nR-804;Cy Dunn;Club\n";
+    let list =
+        "Reference;Name;Origin\nR-801;Ada Quill;Shop\nR-802;Ben Orr;Shop\nR-803;Urs Bär;Club\nR-804;Cy Dunn;Club\n";
     let refusal = import(&evening, "", list).await;
     let refusal = refusal.refused(422, "TICKET_LIST_INVALID");
     assert_eq!(refusal["preview"]["questions"][0]["code"], "column_unclear");
@@ -158,10 +131,7 @@ async fn a_list_is_refused_only_if_it_would_be_misread() {
         (4, "N-1", "admitted"),
         (5, "N-3", "unknown"),
     ] {
-        assert_eq!(
-            evening.scan(&phone, id, code, json!({})).await["result"],
-            result
-        );
+        assert_eq!(evening.scan(&phone, id, code, json!({})).await["result"], result);
     }
 }
 
@@ -230,20 +200,12 @@ async fn an_import_takes_its_places_off_sale_and_asks_once_about_the_rest() {
     counter.refused(409, "SEAT_TAKEN");
     for (seat, status) in [("A-2-5", 409), ("B-left-3-4", 409), ("A-2-6", 201)] {
         let want = json!({"event_id": event, "seat_ids": [seat]});
-        server
-            .post("/api/v1/seats/reserve", &ben, want)
-            .await
-            .expect(status);
+        server.post("/api/v1/seats/reserve", &ben, want).await.expect(status);
     }
     let copy = json!({"copy_of": event, "starts_at": "2999-02-01T19:00:00Z"});
-    let copy = server
-        .post("/api/v1/drafts", &evening.organizer, copy)
-        .await;
+    let copy = server.post("/api/v1/drafts", &evening.organizer, copy).await;
     let copy = copy.expect(201).to_string();
-    assert!(
-        copy.contains("A-1-1") && !copy.contains("B-left-3-4"),
-        "{copy}"
-    );
+    assert!(copy.contains("A-1-1") && !copy.contains("B-left-3-4"), "{copy}");
     assert!(copy.contains(r#""capacity":100"#), "{copy}");
     let floor = async || {
         let view = server.get(&path(""), olga).await.expect(200);
@@ -265,10 +227,7 @@ async fn an_import_takes_its_places_off_sale_and_asks_once_about_the_rest() {
     }
     assert_eq!(floor().await, json!([100, 99]));
     for (id, code, result) in [(1, "S-5", "admitted"), (2, "S-6", "void")] {
-        assert_eq!(
-            evening.scan(&phone, id, code, json!({})).await["result"],
-            result
-        );
+        assert_eq!(evening.scan(&phone, id, code, json!({})).await["result"], result);
     }
 
     // A ticket keeps its place if a newer list names none, or one that is not found.
@@ -344,20 +303,14 @@ async fn only_the_organizer_imports_tickets_and_sees_who_is_expected() {
     let evening = Evening::new().await;
     let wrong = import(&evening, "", "name\nAda\nBo\n").await;
     let wrong = wrong.refused(422, "TICKET_LIST_INVALID");
-    assert!(
-        text(&wrong["detail"]).contains("the first line is: name"),
-        "{wrong}"
-    );
+    assert!(text(&wrong["detail"]).contains("the first line is: name"), "{wrong}");
     let door = evening.phone("North").await;
     for path in ["attendees", "imported-tickets"] {
         let path = format!("/api/v1/events/{}/{path}", evening.event);
         let answer = if path.ends_with("attendees") {
             evening.server.get(&path, &door).await
         } else {
-            evening
-                .server
-                .post(&path, &door, json!({"tickets": []}))
-                .await
+            evening.server.post(&path, &door, json!({"tickets": []})).await
         };
         answer.refused(403, "FORBIDDEN");
     }
@@ -369,11 +322,7 @@ async fn the_list_for_the_door_is_ordered_by_last_names_and_can_be_printed() {
     let evening = Evening::new().await;
     import(&evening, ANYWAY, LIST).await.expect(201);
     let path = format!("/api/v1/events/{}/attendees", evening.event);
-    let list = evening
-        .server
-        .get(&path, &evening.organizer)
-        .await
-        .expect(200);
+    let list = evening.server.get(&path, &evening.organizer).await.expect(200);
     let attendees = list["attendees"].as_array().expect("attendees").iter();
     let named: Vec<&str> = attendees
         .filter(|attendee| attendee["order_id"].is_null())
@@ -403,37 +352,26 @@ async fn the_list_for_the_door_is_ordered_by_last_names_and_can_be_printed() {
 async fn a_door_finds_people_by_name_and_seat() {
     let evening = Evening::new().await;
     import(&evening, ANYWAY, LIST).await.expect(201);
-    let more = "code,name,row,seat\nMORE-1,林芳,12,3\nMORE-2,Eva Łęcka,31,2\nMORE-3,Cy Möller,3,12\nMORE-4,Di Äller,3,1\n";
+    let more =
+        "code,name,row,seat\nMORE-1,林芳,12,3\nMORE-2,Eva Łęcka,31,2\nMORE-3,Cy Möller,3,12\nMORE-4,Di Äller,3,1\n";
     let imported = import(&evening, ANYWAY, more).await.expect(201);
     assert!(imported["notes"].to_string().contains("hand scanner"));
     let phone = evening.phone("North").await;
-    assert_eq!(
-        gate(&evening, &phone, "event").await["has_imported_tickets"],
-        true
-    );
+    assert_eq!(gate(&evening, &phone, "event").await["has_imported_tickets"], true);
     let found = async |text: &str| gate(&evening, &phone, &format!("search?text={text}")).await;
     let zoe = found("ada%20ZO").await;
     assert_eq!(zoe["tickets"].as_array().map(Vec::len), Some(1), "{zoe}");
     // The result has a handle, which is no ticket for another scanner, and cannot be changed.
-    let (code, south) = (
-        text(&zoe["tickets"][0]["code"]),
-        evening.phone("South").await,
-    );
+    let (code, south) = (text(&zoe["tickets"][0]["code"]), evening.phone("South").await);
     for (scanner, code) in [(&south, code), (&phone, &*code.replace(".0.", ".1."))] {
         let refused = evening.scan(scanner, 9, code, json!({})).await;
         assert_eq!(refused["result"], "unknown");
     }
-    assert_eq!(
-        evening.scan(&phone, 1, code, json!({})).await["result"],
-        "admitted"
-    );
+    assert_eq!(evening.scan(&phone, 1, code, json!({})).await["result"], "admitted");
     assert_eq!(found("zoe%20young").await["tickets"], json!([]));
     // The ticket was cancelled.
     assert_eq!(found("best").await["tickets"], json!([]));
-    let short = evening
-        .server
-        .get("/api/v1/gate/search?text=z", &phone)
-        .await;
+    let short = evening.server.get("/api/v1/gate/search?text=z", &phone).await;
     short.refused(422, "FIELD_INVALID");
     for (wanted, names) in [
         ("%E6%9E%97%E8%8A%B3", &["林芳"][..]),
@@ -465,12 +403,8 @@ async fn a_door_finds_a_ticket_by_its_buyer() {
         .await
         .expect(200);
     let want = json!({"event_id": event, "seat_ids": ["A-2-5"]});
-    let order = server
-        .post("/api/v1/seats/reserve", &ann, want)
-        .await
-        .expect(201);
-    let [answers, pay] =
-        ["answers", "pay"].map(|end| format!("/api/v1/orders/{}/{end}", text(&order["order_id"])));
+    let order = server.post("/api/v1/seats/reserve", &ann, want).await.expect(201);
+    let [answers, pay] = ["answers", "pay"].map(|end| format!("/api/v1/orders/{}/{end}", text(&order["order_id"])));
     let asked = server.get(&answers, &ann).await.expect(200);
     let question = text(&asked["questions"][0]["id"]);
     server

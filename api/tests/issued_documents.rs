@@ -97,10 +97,7 @@ fn every_field_of_an_event_a_house_and_an_account_has_a_change() {
     let (event, house) = (event_change("", ""), house_change());
     // With a hall plan, `prices` does what `sections` does without one. `all_dates`, `align_prices`, `expected_version` and
     // `revision` are no values.
-    check::<api_types::events::ChangeRequest>(
-        &event,
-        &["prices", "all_dates", "align_prices", "expected_version"],
-    );
+    check::<api_types::events::ChangeRequest>(&event, &["prices", "all_dates", "align_prices", "expected_version"]);
     check::<api_types::events::About>(&event["about"], &[]);
     check::<api_types::receipts::Tax>(&other_tax(), &[]);
     check::<api_types::receipts::Seller>(&other_tax()["seller"], &[]);
@@ -172,8 +169,7 @@ impl Theatre {
             issued: Vec::new(),
             closings: Vec::new(),
         };
-        let face =
-            json!({"name": "Old Theatre", "logo": theatre.picture, "bank_details": "Account 123"});
+        let face = json!({"name": "Old Theatre", "logo": theatre.picture, "bank_details": "Account 123"});
         theatre.apply(&Change::House(json!({ "face": face }))).await;
         theatre.event = theatre.create_event("2028-02-20T18:30:00Z", tax).await;
         theatre

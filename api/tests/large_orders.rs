@@ -20,9 +20,7 @@ async fn a_teacher_reaches_the_limit_per_order(placement: Placement) {
     };
     let event = server.placed_event(change).await;
     let teacher = server.token("teacher", "buyer").await;
-    let seats = |count: u32| {
-        Vec::from_iter((0..count).map(|at| format!("A-{}-{}", at / 20 + 1, at % 20 + 1)))
-    };
+    let seats = |count: u32| Vec::from_iter((0..count).map(|at| format!("A-{}-{}", at / 20 + 1, at % 20 + 1)));
     let ways = |count: u32| {
         [
             json!({"general_admission": [{"section": "Yard", "count": count}]}),

@@ -13,18 +13,9 @@ async fn rules_that_the_chosen_law_forbids_are_refused_by_field() {
     let change = async |about| server.patch(&path, &olga, json!({ "about": about })).await;
     for (rules, field) in [
         (json!({"law": "US", "pass_on": false}), "pass_on"),
-        (
-            json!({"law": "US", "ends_at": "2998-01-01T00:00:00Z"}),
-            "ends_at",
-        ),
-        (
-            json!({"law": "CA-QC", "resale": {"kept": 1}}),
-            "resale.kept",
-        ),
-        (
-            json!({"resale": {"kept": 0, "as_credit": true}}),
-            "resale.as_credit",
-        ),
+        (json!({"law": "US", "ends_at": "2998-01-01T00:00:00Z"}), "ends_at"),
+        (json!({"law": "CA-QC", "resale": {"kept": 1}}), "resale.kept"),
+        (json!({"resale": {"kept": 0, "as_credit": true}}), "resale.as_credit"),
     ] {
         let refused = change(json!({ "after_sale": rules })).await;
         let refused = refused.refused(422, "FIELD_INVALID");
@@ -40,8 +31,5 @@ async fn rules_that_the_chosen_law_forbids_are_refused_by_field() {
         assert_eq!(shown["about"]["after_sale"]["law"], rules["law"]);
     }
     let later = change(json!({"changing_codes": true})).await;
-    assert_eq!(
-        later.refused(422, "FIELD_INVALID")["field"],
-        "about.changing_codes"
-    );
+    assert_eq!(later.refused(422, "FIELD_INVALID")["field"], "about.changing_codes");
 }

@@ -25,14 +25,7 @@ async fn a_letter_reaches_each_address_once_in_its_language() {
     let ann = person(&server, "Ann Ost", Language::EN).await;
     let ben = person(&server, "Ben Lind", Language::DE).await;
     let cleo = person(&server, "Cleo Ost", Language::DE).await;
-    buy_types(
-        &server,
-        &event,
-        &ann,
-        &["A-1-5", "A-1-6"],
-        &["Full", "Half"],
-    )
-    .await;
+    buy_types(&server, &event, &ann, &["A-1-5", "A-1-6"], &["Full", "Half"]).await;
     buy_types(&server, &other, &ann, &["A-1-5"], &["Full"]).await;
     buy_types(&server, &event, &ben, &["C-1-1"], &["Full"]).await;
     let (order, _) = buy_types(&server, &event, &cleo, &["C-1-5"], &["Full"]).await;
@@ -50,20 +43,13 @@ async fn a_letter_reaches_each_address_once_in_its_language() {
         .post(&format!("{LETTERS}?check=true"), &olga, letter.clone())
         .await;
     let checked = checked.expect(200);
-    assert_eq!(
-        (&checked["people"], &checked["letter_id"]),
-        (&json!(2), &Value::Null)
-    );
+    assert_eq!((&checked["people"], &checked["letter_id"]), (&json!(2), &Value::Null));
     let only = |part: &str, name: &str| {
         let mut letter = letter.clone();
         letter[part] = json!(name);
         letter
     };
-    for (part, name, people) in [
-        ("block", "C", 1),
-        ("ticket_type", "Half", 1),
-        ("block", "B", 0),
-    ] {
+    for (part, name, people) in [("block", "C", 1), ("ticket_type", "Half", 1), ("block", "B", 0)] {
         let checked = server
             .post(&format!("{LETTERS}?check=true"), &olga, only(part, name))
             .await;
@@ -72,18 +58,10 @@ async fn a_letter_reaches_each_address_once_in_its_language() {
     let nobody = server.post(LETTERS, &olga, only("block", "B")).await;
     nobody.refused(422, "NO_RECIPIENTS");
 
-    let sent = server
-        .keyed(LETTERS, &olga, "once", letter.clone())
-        .await
-        .expect(202);
-    let again = server
-        .keyed(LETTERS, &olga, "once", letter.clone())
-        .await
-        .expect(202);
+    let sent = server.keyed(LETTERS, &olga, "once", letter.clone()).await.expect(202);
+    let again = server.keyed(LETTERS, &olga, "once", letter.clone()).await.expect(202);
     assert_eq!(sent["letter_id"], again["letter_id"]);
-    let changed = server
-        .keyed(LETTERS, &olga, "once", only("subject", "Or not"))
-        .await;
+    let changed = server.keyed(LETTERS, &olga, "once", only("subject", "Or not")).await;
     changed.refused(422, "IDEMPOTENCY_KEY_REUSED");
 
     let source = LetterMails {
@@ -94,11 +72,7 @@ async fn a_letter_reaches_each_address_once_in_its_language() {
     let mut mails = Vec::new();
     for id in &due {
         let mail = source.message(*id).await.expect("it can be written");
-        mails.push((
-            mail.to.clone(),
-            mail.text.clone(),
-            mail.html.expect("a page"),
-        ));
+        mails.push((mail.to.clone(), mail.text.clone(), mail.html.expect("a page")));
     }
     mails.sort();
     let [(ann, english, html), (ben, german, _)] = &mails[..] else {
@@ -120,10 +94,7 @@ async fn a_letter_reaches_each_address_once_in_its_language() {
         .record(vec![(due[0], true), (due[1], false)])
         .await
         .expect("recorded");
-    server
-        .keyed(LETTERS, &olga, "once", letter)
-        .await
-        .expect(202);
+    server.keyed(LETTERS, &olga, "once", letter).await.expect(202);
     assert!(source.due(10, &|_| true).ids.is_empty());
     let list = server
         .get(&format!("{LETTERS}?event_id={other}"), &olga)
@@ -160,8 +131,7 @@ async fn the_link_to_the_tickets_has_the_punctuation_of_its_language() {
 async fn letters_of_others_and_without_a_text_are_refused() {
     let server = TestServer::start().await;
     let event = server.event(with_types).await;
-    let letter =
-        |subject: &str, text: &str| json!({"events": [event], "subject": subject, "text": text});
+    let letter = |subject: &str, text: &str| json!({"events": [event], "subject": subject, "text": text});
     let otto = server.token("otto", "organizer").await;
     let foreign = server.post(LETTERS, &otto, letter("a", "b")).await;
     foreign.refused(403, "FORBIDDEN");

@@ -107,9 +107,7 @@ async fn assert_over_when_others_wait(server: &TestServer, token: &str, want: Va
 #[tokio::test]
 async fn people_who_do_not_pay_have_to_pause() {
     let server = TestServer::start().await;
-    let event = server
-        .event(|event| event["max_per_buyer"] = json!(4))
-        .await;
+    let event = server.event(|event| event["max_per_buyer"] = json!(4)).await;
     let want = json!({"event_id": event, "best_available": {"count": 1}});
     let ann = server.token("ann", "buyer").await;
     reserve_without_paying(&server, &ann, &want).await;
@@ -127,9 +125,7 @@ async fn a_turn_that_has_ended_begins_again_when_nobody_waits() {
     let event = server
         .event(|event| event["queue"] = json!({"admit_per_minute": 60}))
         .await;
-    let pass = server
-        .admitted(&event, &server.token("ann", "buyer").await)
-        .await;
+    let pass = server.admitted(&event, &server.token("ann", "buyer").await).await;
     server.backend.advance(PASS_DURATION_MS);
     let ann = server.token("ann", "buyer").await;
     let status = server.get("/api/v1/queue/status", &pass).await.expect(200);
@@ -175,23 +171,11 @@ async fn one_card_pays_for_two_people_and_not_for_a_third() {
     for name in ["ann", "bob", "cid"] {
         let token = server.token(name, "buyer").await;
         let order = server.post(RESERVE, &token, want.clone()).await.expect(201);
-        let pay = format!(
-            "/api/v1/orders/{}/pay",
-            order["order_id"].as_str().expect("an id")
-        );
+        let pay = format!("/api/v1/orders/{}/pay", order["order_id"].as_str().expect("an id"));
         let card = |method: &str| json!({"payment_method": method});
-        answers.push(
-            server
-                .post(&pay, &token, card("pm_card_1"))
-                .await
-                .status
-                .as_u16(),
-        );
+        answers.push(server.post(&pay, &token, card("pm_card_1")).await.status.as_u16());
         if name == "cid" {
-            server
-                .post(&pay, &token, card("pm_card_2"))
-                .await
-                .expect(200);
+            server.post(&pay, &token, card("pm_card_2")).await.expect(200);
         }
     }
     assert_eq!(answers, [200, 200, 403]);
@@ -211,12 +195,9 @@ async fn a_service_that_recognizes_people_replaces_the_proof_of_work() {
     let join = format!("/api/v1/queue/join?event_id={event}");
     let answer = async |answer: &str| {
         let request = request("POST", &join, &ann).header("human-check", answer);
-        server
-            .send(request.body(Body::empty()).expect("a request"))
-            .await
+        server.send(request.body(Body::empty()).expect("a request")).await
     };
-    let widget =
-        json!({"script": "https://check.example/api.js", "class": "check", "site_key": "0x4A"});
+    let widget = json!({"script": "https://check.example/api.js", "class": "check", "site_key": "0x4A"});
     let refusals = [
         (server.post(&join, &ann, json!(null)).await, 428),
         (answer("robot").await, 403),
@@ -247,9 +228,7 @@ async fn a_recognized_person_whose_join_failed_can_repeat_it() {
         let token = server.token(name, "buyer").await;
         let path = format!("/api/v1/queue/join?event_id={event}");
         let request = request("POST", &path, &token).header("human-check", "person");
-        server
-            .send(request.body(Body::empty()).expect("a request"))
-            .await
+        server.send(request.body(Body::empty()).expect("a request")).await
     };
     let failing = &server.backend.failing;
     let shards = (1..=SHARDS).map(ShardId);
@@ -259,7 +238,5 @@ async fn a_recognized_person_whose_join_failed_can_repeat_it() {
     failing.lock().expect("no panics").clear();
     join("ann", &event).await.expect(200);
     join("bob", &event).await.refused(403, "CHALLENGE_INVALID");
-    join("ann", &other_event)
-        .await
-        .refused(403, "CHALLENGE_INVALID");
+    join("ann", &other_event).await.refused(403, "CHALLENGE_INVALID");
 }

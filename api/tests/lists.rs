@@ -46,14 +46,10 @@ pub async fn buy_types(
     let types = format!("{path}/ticket-types");
     server.post(&types, buyer, chosen).await.expect(200);
     let name = |at: usize| json!({"name": format!("Guest {at}")});
-    let asked = server
-        .get(&format!("{path}/answers"), buyer)
-        .await
-        .expect(200);
+    let asked = server.get(&format!("{path}/answers"), buyer).await.expect(200);
     if let Some(question) = asked["questions"][0]["id"].as_str() {
         let meal = asked["questions"][1]["id"].as_str().expect("an id");
-        let answers =
-            (0..seats.len()).map(|at| json!({question: name(at)["name"], meal: "Fish & Chips"}));
+        let answers = (0..seats.len()).map(|at| json!({question: name(at)["name"], meal: "Fish & Chips"}));
         let answers = json!({ "tickets": answers.collect::<Vec<_>>() });
         server
             .patch(&format!("{path}/answers"), buyer, answers)
@@ -87,21 +83,10 @@ async fn evening(server: &TestServer) -> String {
     let ann = person(server, "=Ann Östberg 🎭", Language::EN).await;
     let ben = person(server, "Ben Lind", Language::DE).await;
     let cleo = person(server, "Cleo Ost", Language::DE).await;
-    buy_types(
-        server,
-        &event,
-        &ann,
-        &["A-10-5", "A-9-5"],
-        &["Full", "Half"],
-    )
-    .await;
-    let (order, tickets) =
-        buy_types(server, &event, &ben, &["C-1-1", "C-1-2"], &["Half", "Full"]).await;
+    buy_types(server, &event, &ann, &["A-10-5", "A-9-5"], &["Full", "Half"]).await;
+    let (order, tickets) = buy_types(server, &event, &ben, &["C-1-1", "C-1-2"], &["Half", "Full"]).await;
     let part = json!({"ticket_ids": [tickets[0]]});
-    server
-        .post(&format!("{order}/refund"), &olga, part)
-        .await
-        .expect(202);
+    server.post(&format!("{order}/refund"), &olga, part).await.expect(202);
     let (order, _) = buy_types(server, &event, &cleo, &["A-2-2"], &["Full"]).await;
     server
         .post(&format!("{order}/refund"), &olga, json!({}))
@@ -141,10 +126,7 @@ async fn the_lists_of_an_evening_are_complete_and_their_sums_agree() {
     assert_eq!(column(&attendees, "row"), [9, 10, 1]);
     assert_eq!(column(&attendees, "number"), [1, 2, 3]);
     assert_eq!(column(&attendees, "block"), ["A", "A", "C"]);
-    assert_eq!(
-        column(&attendees, "name"),
-        ["Guest 1", "Guest 0", "Guest 1"]
-    );
+    assert_eq!(column(&attendees, "name"), ["Guest 1", "Guest 0", "Guest 1"]);
     assert_eq!(column(&attendees, "ticket_type"), ["Half", "Full", "Full"]);
     assert_eq!(attendees["count"], 3);
 
@@ -157,9 +139,7 @@ async fn the_lists_of_an_evening_are_complete_and_their_sums_agree() {
     let kept: i64 = column(&orders, "kept").into_iter().map(cents).sum();
 
     let sales = list(&server, &olga, "sales", &query).await;
-    let refunds = column(&sales, "what")
-        .into_iter()
-        .filter(|what| *what == "Refund");
+    let refunds = column(&sales, "what").into_iter().filter(|what| *what == "Refund");
     assert_eq!(refunds.count(), 2);
     let sold: i64 = column(&sales, "amount").into_iter().map(cents).sum();
     assert_eq!((kept, sold), (18_500, 18_500));
@@ -197,10 +177,7 @@ async fn filters_choose_lines_and_several_dates_make_one_list() {
     assert_eq!(names("orders", "text=ostb").await, ["=Ann Östberg 🎭"; 2]);
     assert_eq!(names("orders", "state=refunded").await, ["Cleo Ost"; 2]);
     // The test begins on 15 January 2027.
-    assert_eq!(
-        names("orders", "from=2027-01-15&to=2027-01-15").await.len(),
-        6
-    );
+    assert_eq!(names("orders", "from=2027-01-15&to=2027-01-15").await.len(), 6);
     assert_eq!(names("orders", "from=2027-01-16").await, [""; 0]);
     let by_name = names("attendees", "order=name").await;
     assert!(by_name.is_sorted(), "{by_name:?}");
@@ -226,9 +203,7 @@ async fn only_the_events_organizer_gets_lists_and_each_file_is_in_the_audit_log(
         let (_, catalogue, _) = server.backend.copy();
         let records = catalogue.audit_log().records();
         let exports = records.filter(|record| record.entry.action == "list.export");
-        exports
-            .map(|record| record.entry.about.clone())
-            .collect::<Vec<_>>()
+        exports.map(|record| record.entry.about.clone()).collect::<Vec<_>>()
     };
     server.get(&path, &olga).await.expect(200);
     assert_eq!(exports(), [""; 0]);
@@ -237,10 +212,7 @@ async fn only_the_events_organizer_gets_lists_and_each_file_is_in_the_audit_log(
         answer.header("content-disposition"),
         "attachment; filename=\"attendees-2027-12-18.xlsx\""
     );
-    server
-        .get(&format!("{path}&limit=101"), &olga)
-        .await
-        .expect(200);
+    server.get(&format!("{path}&limit=101"), &olga).await.expect(200);
     let about = |form: &str| format!("attendees {form} {event}");
     assert_eq!(exports(), [about("xlsx"), about("json")]);
 
@@ -255,9 +227,7 @@ async fn only_the_events_organizer_gets_lists_and_each_file_is_in_the_audit_log(
         assert_eq!(refused.status.as_u16(), status, "{query}");
         assert_eq!(refused.json()["field"], field);
     }
-    let none = server
-        .get("/api/v1/organizer/lists/attendees?events=7", &olga)
-        .await;
+    let none = server.get("/api/v1/organizer/lists/attendees?events=7", &olga).await;
     assert_eq!(none.refused(400, "QUERY_INVALID")["field"], "events");
 }
 
@@ -266,13 +236,7 @@ const SHOWN: &str = "csv:Text - txt - csv (StarCalc):9,34,76,1,,0,false,true,tru
 
 /// Lets LibreOffice convert files, with one start for all. Returns each one's text, or the bytes of its PDF. `opened` is what its dialog for CSV has
 /// recognised: separator, quotation mark, UTF-8, first line, and the number of the language.
-fn converted(
-    office: &Path,
-    folder: &Path,
-    files: &[String],
-    opened: &str,
-    to: &str,
-) -> Vec<Vec<u8>> {
+fn converted(office: &Path, folder: &Path, files: &[String], opened: &str, to: &str) -> Vec<Vec<u8>> {
     let home = format!("-env:UserInstallation=file://{}/home", folder.display());
     let opened = (!opened.is_empty()).then(|| format!("--infilter=CSV:{opened},false,true"));
     let ran = Command::new(office)
@@ -282,11 +246,7 @@ fn converted(
         .args(files.iter().map(|file| folder.join(file)))
         .output()
         .expect("LibreOffice starts");
-    assert!(
-        ran.status.success(),
-        "{}",
-        String::from_utf8_lossy(&ran.stderr)
-    );
+    assert!(ran.status.success(), "{}", String::from_utf8_lossy(&ran.stderr));
     let kind = to.split(':').next().expect("a kind");
     let read = |file| {
         let out = folder.join("out").join(file).with_extension(kind);
@@ -309,19 +269,10 @@ async fn spreadsheets_show_names_dates_and_amounts_as_they_are() {
     let lists = [
         (
             "orders",
-            vec![
-                "=Ann Östberg 🎭",
-                "2027-01-15 09:00",
-                "135.00",
-                "Sum",
-                "185.00",
-            ],
+            vec!["=Ann Östberg 🎭", "2027-01-15 09:00", "135.00", "Sum", "185.00"],
         ),
         ("attendees", vec!["Guest 0", "Fish & Chips", "Which meal?"]),
-        (
-            "sales",
-            vec!["2027-01-15\tRefund\tA\tFull\t-1\t-90.00\tEUR"],
-        ),
+        ("sales", vec!["2027-01-15\tRefund\tA\tFull\t-1\t-90.00\tEUR"]),
     ];
     let mut files = Vec::new();
     for (list, _) in &lists {
@@ -401,11 +352,8 @@ async fn every_cell_of_a_list_arrives_in_every_format() {
             for wanted in std::iter::once(columns).chain(all) {
                 let line = lines.next().expect("a line for each of the list");
                 let shown: Vec<&str> = line.split('\t').collect();
-                let is_same = wanted.len() <= shown.len()
-                    && wanted
-                        .iter()
-                        .zip(&shown)
-                        .all(|(said, shown)| is_shown(said, shown));
+                let is_same =
+                    wanted.len() <= shown.len() && wanted.iter().zip(&shown).all(|(said, shown)| is_shown(said, shown));
                 assert!(is_same, "{file_name}: {shown:?} instead of {wanted:?}");
             }
         }

@@ -30,11 +30,7 @@ impl Sale {
         let server = TestServer::with_config(|config| config.archive.delivers_mail = has_one).await;
         let event = server.event(change).await;
         let olga = server.token("olga", "organizer").await;
-        Self {
-            server,
-            event,
-            olga,
-        }
+        Self { server, event, olga }
     }
 
     /// The figures, which are not those of the last request.
@@ -59,9 +55,7 @@ impl Sale {
 
 fn kinds(live: &Value) -> Vec<&str> {
     let attention = live["attention"].as_array().expect("a list").iter();
-    attention
-        .map(|it| it["kind"].as_str().expect("a kind"))
-        .collect()
+    attention.map(|it| it["kind"].as_str().expect("a kind")).collect()
 }
 
 #[tokio::test]
@@ -69,40 +63,24 @@ async fn the_figures_follow_every_purchase_and_refund() {
     let sale = Sale::new(|event| event["about"] = json!({"time_zone": "Europe/Berlin"})).await;
     let before = sale.live().await;
     assert_eq!(before["sale"], "open");
-    assert_eq!(
-        (&before["income"], &before["days"]),
-        (&json!(0), &json!([]))
-    );
+    assert_eq!((&before["income"], &before["days"]), (&json!(0), &json!([])));
     assert_eq!(before["sold_out"], Value::Null, "it cannot be said yet");
     assert_eq!(before["queue"], Value::Null);
     assert_eq!(kinds(&before), [""; 0]);
 
     let order = sale.server.buy_as(&sale.event, "ann", best_in("A", 3));
     let order = order_id(&order.await);
-    sale.server
-        .buy_as(&sale.event, "ben", best_in("B-left", 2))
-        .await;
+    sale.server.buy_as(&sale.event, "ben", best_in("B-left", 2)).await;
     let cem = sale.server.token("cem", "buyer").await;
-    sale.server
-        .reserve(&sale.event, &cem, best_in("C", 4))
-        .await;
+    sale.server.reserve(&sale.event, &cem, best_in("C", 4)).await;
     let live = sale.live().await;
     let counts = &live["counts"];
     assert_eq!((&counts["sold"], &counts["held"]), (&json!(5), &json!(4)));
-    assert_eq!(
-        (&live["income"], &live["currency"]),
-        (&json!(37_000), &json!("EUR"))
-    );
+    assert_eq!((&live["income"], &live["currency"]), (&json!(37_000), &json!("EUR")));
     // Two sections at the same price are one category.
     let categories = live["categories"].as_array().expect("a list").iter();
     let categories: Vec<(Value, Value, Value)> = categories
-        .map(|it| {
-            (
-                it["sections"].clone(),
-                it["sold"].clone(),
-                it["held"].clone(),
-            )
-        })
+        .map(|it| (it["sections"].clone(), it["sold"].clone(), it["held"].clone()))
         .collect();
     let expected = [
         (json!(["A"]), json!(3), json!(0)),
@@ -125,15 +103,9 @@ async fn the_figures_follow_every_purchase_and_refund() {
     let live = sale.until(|live| live["counts"]["sold"] == 4).await;
     assert_eq!(live["income"], 28_000);
     assert_eq!(live["days"][0]["by_category"], json!([2, 2, 0]));
-    sale.server
-        .post(&path, &sale.olga, json!({}))
-        .await
-        .expect(202);
+    sale.server.post(&path, &sale.olga, json!({})).await.expect(202);
     let live = sale.until(|live| live["counts"]["sold"] == 2).await;
-    assert_eq!(
-        (&live["income"], &live["days"][0]["sold"]),
-        (&json!(10_000), &json!(2))
-    );
+    assert_eq!((&live["income"], &live["days"][0]["sold"]), (&json!(10_000), &json!(2)));
 }
 
 #[tokio::test]
@@ -143,11 +115,7 @@ async fn the_end_of_the_sale_is_a_span_of_time() {
         sale.server.backend.advance(60_000);
         for person in 0..2 {
             sale.server
-                .buy_as(
-                    &sale.event,
-                    &format!("buyer-{minute}-{person}"),
-                    best_in("B-left", 8),
-                )
+                .buy_as(&sale.event, &format!("buyer-{minute}-{person}"), best_in("B-left", 8))
                 .await;
         }
     }
@@ -167,9 +135,7 @@ async fn the_end_of_the_sale_is_a_span_of_time() {
 #[tokio::test]
 async fn a_node_without_a_mail_server_does_not_warn_about_it() {
     let sale = Sale::with_mail_server(false, |_| ()).await;
-    sale.server
-        .buy_as(&sale.event, "ann", best_in("A", 2))
-        .await;
+    sale.server.buy_as(&sale.event, "ann", best_in("A", 2)).await;
     sale.server.backend.advance(11 * 60_000);
     assert_eq!(kinds(&sale.live().await), [""; 0]);
 }
@@ -190,22 +156,14 @@ async fn what_needs_attention_is_named_with_an_order() {
     let result = MailResult {
         order: id,
         reason: MailReason::Tickets,
-        number: sale
-            .server
-            .backend
-            .read_ledger(id.home(), number)
-            .expect("it is paid"),
+        number: sale.server.backend.read_ledger(id.home(), number).expect("it is paid"),
         is_sent: false,
     };
     let results = vec![result];
     let refused = Command::RecordMails { results };
     let deadline = Duration::from_secs(1);
     let recorded = sale.server.backend.propose(id.home(), refused, deadline);
-    recorded
-        .await
-        .expect("in this process")
-        .outcome
-        .expect("valid");
+    recorded.await.expect("in this process").outcome.expect("valid");
     let refused = sale.live().await;
     let expected = json!([{"kind": "mails_refused", "count": 1, "order_id": order}]);
     assert_eq!(refused["attention"], expected);
@@ -242,10 +200,7 @@ async fn the_waiting_room_says_when_it_will_be_empty() {
     for person in 0..5 {
         let token = sale.server.token(&format!("late-{person}"), "buyer").await;
         let path = format!("/api/v1/queue/join?event_id={}", sale.event);
-        sale.server
-            .post(&path, &token, Value::Null)
-            .await
-            .expect(200);
+        sale.server.post(&path, &token, Value::Null).await.expect(200);
     }
     let live = sale.live().await;
     assert_eq!(live["queue"]["waiting"], 5);
@@ -263,10 +218,7 @@ async fn only_the_people_who_run_an_event_see_its_figures() {
         let token = sale.server.token(person, role).await;
         sale.server.get(&path, &token).await.refused(status, error);
     }
-    sale.server
-        .get(&path, "")
-        .await
-        .refused(401, "UNAUTHENTICATED");
+    sale.server.get(&path, "").await.refused(401, "UNAUTHENTICATED");
     let unknown = path.replace(&sale.event, "0190b1a0-0000-7000-8000-000000000009");
     let answer = sale.server.get(&unknown, &sale.olga).await;
     answer.refused(404, "EVENT_UNKNOWN");

@@ -15,8 +15,7 @@ async fn accounts<const N: usize>(server: &TestServer, names: [&str; N]) -> [Str
 
 /// Its sections are in several shards.
 async fn event_with_limit(server: &TestServer) -> String {
-    let limits =
-        |event: &mut Value| (event["max_per_order"], event["max_per_buyer"]) = (json!(4), json!(4));
+    let limits = |event: &mut Value| (event["max_per_order"], event["max_per_buyer"]) = (json!(4), json!(4));
     server.event(limits).await
 }
 
@@ -31,10 +30,7 @@ async fn the_accounts_of_a_mailbox_share_the_purchase_limit() {
     let [first, second, plain, other] = accounts(&server, ["ann+1", "Ann+2", "ann", "ann2"]).await;
     let held = server.reserve(&event, &first, best_in("A", 2)).await;
     server.reserve(&event, &plain, best_in("B-left", 1)).await;
-    assert_eq!(
-        left(server.try_reserve(&event, &second, best_in("C", 2)).await),
-        1
-    );
+    assert_eq!(left(server.try_reserve(&event, &second, best_in("C", 2)).await), 1);
     server.reserve(&event, &second, best_in("C", 1)).await;
     assert_eq!(left(server.try_reserve(&event, &plain, best(1)).await), 0);
 
@@ -48,10 +44,7 @@ async fn the_accounts_of_a_mailbox_share_the_purchase_limit() {
     };
     assert_eq!(left(hand_over(&of_other, &other).await), 0);
     let moved = test_server::order_path(&hand_over(&held, &first).await.expect(200));
-    server
-        .delete(&format!("{moved}/hold"), &third)
-        .await
-        .expect(200);
+    server.delete(&format!("{moved}/hold"), &third).await.expect(200);
     server.reserve(&event, &plain, best(2)).await;
 }
 
@@ -84,14 +77,9 @@ async fn transfers_fill_no_mailbox_beyond_the_limit_but_can_stay_within_it() {
         let order = server.reserve(&event, from, best_in(section, count)).await;
         let tickets = server.pay(&order, from).await.tickets();
         let offer = json!({"ticket_ids": [tickets[0]], "email": "ann+2@example.org"});
-        server
-            .post("/api/v1/ticket-offers", from, offer)
-            .await
-            .expect(204);
+        server.post("/api/v1/ticket-offers", from, offer).await.expect(204);
         let accepted = json!({"tickets": [{"ticket_id": tickets[0]}]});
-        server
-            .post("/api/v1/ticket-offers/accept", &second, accepted)
-            .await
+        server.post("/api/v1/ticket-offers/accept", &second, accepted).await
     };
     transfer(&first, "A", 4).await.expect(204);
     for section in ["A", "B-left", "C"] {
@@ -101,9 +89,7 @@ async fn transfers_fill_no_mailbox_beyond_the_limit_but_can_stay_within_it() {
 
 #[tokio::test]
 async fn an_event_from_before_the_upgrade_counts_accounts() {
-    let server = Placement::OneShard
-        .server_at(catalogue::version::PREVIOUS)
-        .await;
+    let server = Placement::OneShard.server_at(catalogue::version::PREVIOUS).await;
     let event = event_with_limit(&server).await;
     server.backend.upgrade(catalogue::version::NEWEST);
     for account in accounts(&server, ["ann+1", "ann+2"]).await {
@@ -116,10 +102,7 @@ async fn a_domain_keeps_six_entries_and_its_people_learn_it() {
     let server = TestServer::with_config(|config| config.challenge = ChallengeMode::Off).await;
     let (olga, mut event) = (server.token("olga", "organizer").await, example());
     event["queue"] = json!({"admit_per_minute": 600, "verify_at_turn": true});
-    let created = server
-        .post("/api/v1/events", &olga, event)
-        .await
-        .expect(201);
+    let created = server.post("/api/v1/events", &olga, event).await.expect(201);
     let event = created["event_id"].as_str().expect("an id");
     let join = async |email: &str| {
         let (path, token) = (
@@ -134,10 +117,7 @@ async fn a_domain_keeps_six_entries_and_its_people_learn_it() {
     };
     let read = async |route: &str, joined: &Value| {
         let token = joined["queue_token"].as_str().expect("a token");
-        server
-            .get(&format!("/api/v1/queue/{route}"), token)
-            .await
-            .json()
+        server.get(&format!("/api/v1/queue/{route}"), token).await.json()
     };
 
     let fan = join("fan+shop@hotmail.de").await.expect(200);
@@ -152,9 +132,7 @@ async fn a_domain_keeps_six_entries_and_its_people_learn_it() {
                 .expect(200),
         );
     }
-    unverified("late@company.example")
-        .await
-        .refused(409, "QUEUE_FULL");
+    unverified("late@company.example").await.refused(409, "QUEUE_FULL");
     let tag = invented["group"].as_str().expect("a tag");
     assert!(staff.iter().all(|it| it["group"] == tag));
     assert_eq!(
@@ -177,18 +155,13 @@ async fn a_domain_keeps_six_entries_and_its_people_learn_it() {
         assert_eq!(read("group", joined).await["is_moved"], is_moved);
         moved += u32::from(is_moved);
     }
-    assert_eq!(
-        (moved, &read("group", &invented).await["is_moved"]),
-        (2, &json!(true))
-    );
+    assert_eq!((moved, &read("group", &invented).await["is_moved"]), (2, &json!(true)));
 
     let late = unverified("late@company.example").await.expect(200);
     assert_eq!(late["group"], Value::Null);
     assert_eq!(read("group", &late).await["entries"], 0);
 
-    let file = server
-        .get(&format!("/api/v1/events/{event}/queue/draw"), "")
-        .await;
+    let file = server.get(&format!("/api/v1/events/{event}/queue/draw"), "").await;
     let file = String::from_utf8(file.bytes.to_vec()).expect("text");
     let line = async |joined| {
         let proof = read("proof", joined).await;

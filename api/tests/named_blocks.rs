@@ -30,11 +30,7 @@ impl Show {
             ]);
         };
         let id = server.placed_event(change).await;
-        Self {
-            server,
-            id,
-            created_s,
-        }
+        Self { server, id, created_s }
     }
 
     fn after(&self, seconds: u64) -> String {
@@ -80,10 +76,8 @@ async fn a_block_releases_only_the_seats_that_it_has_at_its_time(placement: Plac
     let press = json!({"block": seats, "name": "Press", "release_at": time});
     let first = show.patch("/seats", press.clone()).await.expect(200);
     assert_eq!(show.patch("/seats", press).await.expect(200), first);
-    show.seats(json!({"block": ["B-1-4"], "name": " press "}))
-        .await;
-    show.seats(json!({"block": ["A-1-2"], "name": "Artist"}))
-        .await;
+    show.seats(json!({"block": ["B-1-4"], "name": " press "})).await;
+    show.seats(json!({"block": ["A-1-2"], "name": "Artist"})).await;
     show.seats(json!({"block": ["A-1-3"]})).await;
     // A correction puts B-1-3 on sale, and the next one blocks it without a name.
     for blocked in [
@@ -98,15 +92,9 @@ async fn a_block_releases_only_the_seats_that_it_has_at_its_time(placement: Plac
     for (seat, is_paid) in [("A-1-4", true), ("B-1-1", false)] {
         let sale = json!({"event_id": id, "seat_ids": [seat], "until": show.after(DAY_S)});
         let order = server.post(office, &olga, sale).await.expect(201);
-        let pay = format!(
-            "{office}/{}/pay",
-            order["order_id"].as_str().expect("an id")
-        );
+        let pay = format!("{office}/{}/pay", order["order_id"].as_str().expect("an id"));
         if is_paid {
-            server
-                .post(&pay, &olga, json!({"method": "cash"}))
-                .await
-                .expect(200);
+            server.post(&pay, &olga, json!({"method": "cash"})).await.expect(200);
         }
     }
     let artist = json!({"name": "Artist", "seats": ["A-1-2"]});
@@ -127,11 +115,9 @@ async fn a_block_releases_only_the_seats_that_it_has_at_its_time(placement: Plac
     show.seats(again).await;
     show.seats(json!({"name": "Artist", "release_at": show.after(400)}))
         .await;
-    show.seats(json!({"name": "Artist", "release_at": ""}))
-        .await;
+    show.seats(json!({"name": "Artist", "release_at": ""})).await;
     assert_eq!(show.states_after(300).await, "BBBSBA HABAAA");
-    show.seats(json!({"name": "Press", "release_all": true}))
-        .await;
+    show.seats(json!({"name": "Press", "release_all": true})).await;
     assert_eq!(show.states_after(0).await, "ABBSAA HABAAA");
 }
 
@@ -148,18 +134,12 @@ async fn blocks_follow_copies_and_postponements_and_bad_requests_change_nothing(
         ("name", json!({"block": ["B-1-2"], "release_at": time})),
         ("name", json!({"name": "Artist", "release_all": true})),
         ("name", json!({"name": "Artist", "release_at": time})),
-        (
-            "include_unnamed",
-            json!({"block": ["A-1-1"], "name": "Press"}),
-        ),
+        ("include_unnamed", json!({"block": ["A-1-1"], "name": "Press"})),
         (
             "release_all",
             json!({"block": ["B-1-2"], "name": "Press", "release_all": true}),
         ),
-        (
-            "release_at",
-            json!({"name": "Press", "release_at": "Friday"}),
-        ),
+        ("release_at", json!({"name": "Press", "release_at": "Friday"})),
         (
             "release_at",
             json!({"name": "Press", "release_at": "2020-01-01T00:00:00Z"}),
@@ -184,9 +164,7 @@ async fn blocks_follow_copies_and_postponements_and_bad_requests_change_nothing(
     show.patch("", postponed).await.expect(200);
     assert_eq!(show.blocks(&show.id).await, block(14));
 
-    show.patch("/sale", json!({"action": "cancel"}))
-        .await
-        .expect(200);
+    show.patch("/sale", json!({"action": "cancel"})).await.expect(200);
     show.states_after(14 * DAY_S).await;
     assert_eq!(show.blocks(&show.id).await, block(14));
 }

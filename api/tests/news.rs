@@ -44,19 +44,13 @@ pub fn link_route(line: &str) -> String {
 async fn rename(server: &TestServer, token: &str, name: &str) -> Value {
     let house = server.get("/api/v1/house", token).await.expect(200);
     let change = json!({"revision": house["revision"], "face": {"name": name}});
-    server
-        .patch("/api/v1/house", token, change)
-        .await
-        .expect(200)
+    server.patch("/api/v1/house", token, change).await.expect(200)
 }
 
 #[tokio::test]
 async fn a_consent_keeps_the_wording_that_was_shown_until_it_is_revoked_or_erased() {
     let server = TestServer::start().await;
-    let (event, olga) = (
-        server.event(|_| ()).await,
-        server.token("olga", "organizer").await,
-    );
+    let (event, olga) = (server.event(|_| ()).await, server.token("olga", "organizer").await);
     let (ann, bob) = (
         server.sign_in("ann@example.org").await,
         server.sign_in("bob@example.org").await,
@@ -76,10 +70,7 @@ async fn a_consent_keeps_the_wording_that_was_shown_until_it_is_revoked_or_erase
     let mut changed = shown.clone();
     changed["wording"] = json!("Anything");
     for (token, request) in [(&ann, changed), (&bob, shown.clone())] {
-        server
-            .post(&path, token, request)
-            .await
-            .refused(422, "FIELD_INVALID");
+        server.post(&path, token, request).await.refused(422, "FIELD_INVALID");
     }
     let unverified = server.token("carl", "buyer").await;
     assert_eq!(request(&server, &event, &unverified).await, Value::Null);
@@ -96,18 +87,12 @@ async fn a_consent_keeps_the_wording_that_was_shown_until_it_is_revoked_or_erase
     let data = server.get("/api/v1/me/data", &ann).await.expect(200);
     let stored = &data["news_consents"][0];
     assert_eq!(
-        (
-            &stored["house_id"],
-            &stored["house_name"],
-            &stored["wording"]
-        ),
+        (&stored["house_id"], &stored["house_name"], &stored["wording"]),
         (&house, &json!("New Globe"), &shown["wording"])
     );
     assert!(stored["agreed_at"].is_string());
     let lines = exported(&server, &olga).await;
-    let [line] = &lines[..] else {
-        panic!("{lines:?}")
-    };
+    let [line] = &lines[..] else { panic!("{lines:?}") };
     for part in ["ann@example.org", "'=Ann", wording] {
         assert!(line.contains(part), "{line}");
     }
@@ -115,10 +100,7 @@ async fn a_consent_keeps_the_wording_that_was_shown_until_it_is_revoked_or_erase
     // Neither a changed link nor a GET revokes it.
     let link = link_route(line);
     let last = if link.ends_with('A') { 'B' } else { 'A' };
-    for wrong in [
-        format!("{}{last}", &link[..link.len() - 1]),
-        format!("{link}AAAA"),
-    ] {
+    for wrong in [format!("{}{last}", &link[..link.len() - 1]), format!("{link}AAAA")] {
         server
             .post(&wrong, "", Value::Null)
             .await
@@ -153,10 +135,7 @@ async fn a_consent_keeps_the_wording_that_was_shown_until_it_is_revoked_or_erase
     let ann = server.sign_in("ann@example.org").await;
     let from_before = server.post(&path, &ann, shown).await;
     from_before.refused(422, "FIELD_INVALID");
-    assert_eq!(
-        server.get(CONSENTS, &ann).await.expect(200)["consents"],
-        json!([])
-    );
+    assert_eq!(server.get(CONSENTS, &ann).await.expect(200)["consents"], json!([]));
     assert_eq!(exported(&server, &olga).await, [""; 0]);
     agree(&server, &event, &ann).await;
 }
@@ -189,17 +168,11 @@ async fn a_house_exports_only_its_own_people_with_the_right_role_and_an_audit_en
             context.propose_people(command).await.expect("it is stored");
         }
     }
-    let theirs = server
-        .post("/api/v1/events", &rita, example())
-        .await
-        .expect(201);
+    let theirs = server.post("/api/v1/events", &rita, example()).await.expect(201);
     let ann = server.sign_in("ann@example.org").await;
     agree(&server, theirs["event_id"].as_str().expect("an id"), &ann).await;
 
-    assert_eq!(
-        server.get(SUBSCRIBERS, &olga).await.expect(200)["count"],
-        PEOPLE
-    );
+    assert_eq!(server.get(SUBSCRIBERS, &olga).await.expect(200)["count"], PEOPLE);
     let lines = std::collections::BTreeSet::from_iter(exported(&server, &olga).await);
     assert_eq!(lines.len(), PEOPLE);
     assert!(lines.iter().all(|line| line.contains("person")));
@@ -213,22 +186,16 @@ async fn a_house_exports_only_its_own_people_with_the_right_role_and_an_audit_en
             .post("/api/v1/house/members", &olga, invitation)
             .await
             .expect(201);
-        let file = server
-            .get(&workbook, &organizer(&server, &email).await)
-            .await;
+        let file = server.get(&workbook, &organizer(&server, &email).await).await;
         assert_eq!(file.status, status, "{role}");
         assert_eq!(file.bytes.starts_with(b"PK"), status == 200);
     }
     assert_eq!(server.get(&workbook, &ann).await.status, 403);
-    let unknown = server
-        .get(&format!("{SUBSCRIBERS}?format=pdf"), &olga)
-        .await;
+    let unknown = server.get(&format!("{SUBSCRIBERS}?format=pdf"), &olga).await;
     assert_eq!(unknown.error(), "QUERY_INVALID");
 
     let (_, catalogue, _) = server.backend.copy();
     let recorded = catalogue.audit_log().about(house_id);
-    let exports = recorded
-        .iter()
-        .filter(|it| it.entry.action == "list.export");
+    let exports = recorded.iter().filter(|it| it.entry.action == "list.export");
     assert_eq!(exports.count(), 2);
 }

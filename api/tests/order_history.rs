@@ -25,9 +25,7 @@ async fn sold(server: &TestServer, clerk: &str, event: &str) -> String {
 
 fn kinds(history: &Value) -> Vec<&str> {
     let entries = history["history"].as_array().expect("a list").iter();
-    entries
-        .map(|entry| entry["type"].as_str().expect("a text"))
-        .collect()
+    entries.map(|entry| entry["type"].as_str().expect("a text")).collect()
 }
 
 fn entry<'a>(history: &'a Value, kind: &str) -> &'a Value {
@@ -43,19 +41,13 @@ async fn an_order_shows_what_has_happened_and_who_did_it(placement: Placement) {
     let olga = server.token("Olga Ost", "organizer").await;
     let event = event_of(&server, "Olga Ost").await;
     let id = sold(&server, &olga, &event).await;
-    let (notes, path) = (
-        format!("{ORDERS}/{id}/notes"),
-        format!("{ORDERS}/{id}/history"),
-    );
+    let (notes, path) = (format!("{ORDERS}/{id}/notes"), format!("{ORDERS}/{id}/history"));
     // Receipts know their second only.
     server.backend.advance(2_000);
     let note = json!({"text": " Comes by wheelchair.\r\nCall back. "});
     for _ in 0..2 {
         let added = server.keyed(&notes, &olga, "once", note.clone()).await;
-        assert_eq!(
-            added.expect(201)["text"],
-            "Comes by wheelchair.\nCall back."
-        );
+        assert_eq!(added.expect(201)["text"], "Comes by wheelchair.\nCall back.");
     }
     server.backend.advance(2_000);
     let own = format!("/api/v1/orders/{id}");
@@ -73,14 +65,7 @@ async fn an_order_shows_what_has_happened_and_who_did_it(placement: Placement) {
     }
     let mut happened = kinds(&history);
     happened.retain(|kind| !["receipt", "correction"].contains(kind));
-    let expected = [
-        "reserved",
-        "paid",
-        "note",
-        "refund_asked",
-        "refunded",
-        "mail_due",
-    ];
+    let expected = ["reserved", "paid", "note", "refund_asked", "refunded", "mail_due"];
     assert_eq!(happened, expected, "{history}");
     let [reserved, paid, noted, asked, refunded] =
         ["reserved", "paid", "note", "refund_asked", "refunded"].map(|kind| entry(&history, kind));
@@ -91,10 +76,7 @@ async fn an_order_shows_what_has_happened_and_who_did_it(placement: Placement) {
         (&reserved["method"], &paid["method"]),
         (&json!("office"), &json!("cash"))
     );
-    assert_eq!(
-        paid["price"]["amount"], 10_000,
-        "with what was refunded later"
-    );
+    assert_eq!(paid["price"]["amount"], 10_000, "with what was refunded later");
     assert_eq!(refunded["price"]["amount"], 5_000);
     assert_eq!(noted["text"], "Comes by wheelchair.\nCall back.");
     let [receipt, correction] = ["receipt", "correction"].map(|kind| entry(&history, kind));
@@ -107,10 +89,7 @@ async fn notes_are_for_colleagues_and_have_limits() {
     let olga = server.token("olga", "organizer").await;
     let event = event_of(&server, "olga").await;
     let id = sold(&server, &olga, &event).await;
-    let (notes, path) = (
-        format!("{ORDERS}/{id}/notes"),
-        format!("{ORDERS}/{id}/history"),
-    );
+    let (notes, path) = (format!("{ORDERS}/{id}/notes"), format!("{ORDERS}/{id}/history"));
     for (who, role, status) in [("ann", "buyer", 403), ("otto", "organizer", 404)] {
         let stranger = server.token(who, role).await;
         let note = json!({"text": "hello"});
@@ -166,10 +145,7 @@ async fn tickets_go_to_the_corrected_address_only() {
     let olga = server.token("olga", "organizer").await;
     let event = event_of(&server, "olga").await;
     let id = sold(&server, &olga, &event).await;
-    let (path, history) = (
-        format!("{ORDERS}/{id}/mail-address"),
-        format!("{ORDERS}/{id}/history"),
-    );
+    let (path, history) = (format!("{ORDERS}/{id}/mail-address"), format!("{ORDERS}/{id}/history"));
     let to = |mails: &[[String; 2]]| mails.iter().map(|[to, _]| to.clone()).collect::<Vec<_>>();
     assert_eq!(to(&mails(&server).await), ["ben@exmaple.org"]);
     let wrong = json!({"email": "ben"});
@@ -180,10 +156,7 @@ async fn tickets_go_to_the_corrected_address_only() {
     let expected = json!({"email": "ben@example.org", "instead_of": "ben@exmaple.org"});
     assert_eq!(set, expected);
     let shown = server.get(&history, &olga).await.expect(200);
-    assert_eq!(
-        (&shown["mail_to"], &shown["by_office"]),
-        (&expected, &json!(true))
-    );
+    assert_eq!((&shown["mail_to"], &shown["by_office"]), (&expected, &json!(true)));
     let found = server.get(&format!("{ORDERS}?text=example"), &olga).await;
     assert_eq!(found.expect(200)["orders"][0]["order_id"], id.as_str());
     let again = format!("/api/v1/orders/{id}/mail");
@@ -214,26 +187,14 @@ in_both_placements!(a_mistyped_address_loses_the_tickets);
 async fn a_mistyped_address_loses_the_tickets(placement: Placement) {
     let server = placement.server().await;
     let olga = server.token("olga", "organizer").await;
-    let (event, other) = (
-        event_of(&server, "olga").await,
-        event_of(&server, "olga").await,
-    );
+    let (event, other) = (event_of(&server, "olga").await, event_of(&server, "olga").await);
     let correct = async |order: &str, email: &str| {
         let path = format!("{ORDERS}/{order}/mail-address");
-        server
-            .patch(&path, &olga, json!({ "email": email }))
-            .await
-            .expect(200);
+        server.patch(&path, &olga, json!({ "email": email })).await.expect(200);
     };
     let ticket_of = async |order: &str| {
-        let order = server
-            .get(&format!("/api/v1/orders/{order}"), &olga)
-            .await
-            .expect(200);
-        order["ticket_ids"][0]
-            .as_str()
-            .expect("a ticket")
-            .to_owned()
+        let order = server.get(&format!("/api/v1/orders/{order}"), &olga).await.expect(200);
+        order["ticket_ids"][0].as_str().expect("a ticket").to_owned()
     };
     let code = async |order: &str, token: &str| {
         let path = format!("/api/v1/tickets/{}", ticket_of(order).await);
@@ -257,10 +218,7 @@ async fn a_mistyped_address_loses_the_tickets(placement: Placement) {
         4
     );
     assert_eq!(
-        [
-            code(&order, &stranger).await,
-            code(&order, &second_stranger).await
-        ],
+        [code(&order, &stranger).await, code(&order, &second_stranger).await],
         ["", ""]
     );
     correct(&order, "ben@example.org").await;
@@ -273,9 +231,7 @@ async fn a_mistyped_address_loses_the_tickets(placement: Placement) {
         to == "ben@example.org" && subject.starts_with("Your 2 tickets"),
         "{to}: {subject}"
     );
-    let printed = server
-        .get(&format!("/api/v1/orders/{order}/tickets.pdf"), &olga)
-        .await;
+    let printed = server.get(&format!("/api/v1/orders/{order}/tickets.pdf"), &olga).await;
     assert_eq!(printed.status, 200);
 
     // Tickets that are issued after the correction: by an exchange, and for a reservation.
@@ -286,20 +242,12 @@ async fn a_mistyped_address_loses_the_tickets(placement: Placement) {
         .expect(200);
     let want = json!({"event_id": event, "seat_ids": ["A-2-1"], "email": "ben@exmaple.org"});
     let reserved = server.post(ORDERS, &olga, want).await.expect(201);
-    let [exchanged, reserved] =
-        [&exchanged, &reserved].map(|it| it["order_id"].as_str().expect("an id"));
+    let [exchanged, reserved] = [&exchanged, &reserved].map(|it| it["order_id"].as_str().expect("an id"));
     correct(reserved, "ben@example.org").await;
     let hold = format!("/api/v1/orders/{reserved}/hold");
+    server.delete(&hold, &stranger).await.refused(404, "ORDER_UNKNOWN");
     server
-        .delete(&hold, &stranger)
-        .await
-        .refused(404, "ORDER_UNKNOWN");
-    server
-        .post(
-            &format!("{ORDERS}/{reserved}/pay"),
-            &olga,
-            json!({"method": "cash"}),
-        )
+        .post(&format!("{ORDERS}/{reserved}/pay"), &olga, json!({"method": "cash"}))
         .await
         .expect(200);
     for order in [exchanged, reserved] {
@@ -310,20 +258,16 @@ async fn a_mistyped_address_loses_the_tickets(placement: Placement) {
     // The order is the customer's, also after the stranger has deleted their account.
     let own = format!("/api/v1/orders/{reserved}");
     for path in [own.clone(), format!("{own}/receipts")] {
-        server
-            .get(&path, &stranger)
-            .await
-            .refused(404, "ORDER_UNKNOWN");
+        server.get(&path, &stranger).await.refused(404, "ORDER_UNKNOWN");
         server.get(&path, &ben).await.expect(200);
     }
-    let company = json!({"company": "Lind Ltd", "address": "1 Quay", "postcode": "10115", "town": "Berlin", "country": "DE"});
+    let company =
+        json!({"company": "Lind Ltd", "address": "1 Quay", "postcode": "10115", "town": "Berlin", "country": "DE"});
     let path = format!("{own}/invoice-address");
     let refused = server.patch(&path, &stranger, company).await;
     refused.refused(404, "ORDER_UNKNOWN");
     server.delete("/api/v1/me", &stranger).await.expect(204);
-    let history = server
-        .get(&format!("{ORDERS}/{reserved}/history"), &olga)
-        .await;
+    let history = server.get(&format!("{ORDERS}/{reserved}/history"), &olga).await;
     assert_eq!(history.expect(200)["mail_to"]["email"], "ben@example.org");
     let printed = server.get(&format!("{own}/tickets.pdf"), &olga).await;
     assert_eq!(printed.status, 200);

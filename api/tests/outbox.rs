@@ -52,10 +52,7 @@ async fn a_queued_email_expires_by_the_time_of_the_log() {
     // In the second round the store has been idle for a month, and in the third this node's clock is a month ahead.
     for (idle_ms, lead_ms) in [(0, 0), (30 * DAY_MS, 0), (0, 30 * DAY_MS)] {
         server.backend.advance(idle_ms);
-        server
-            .backend
-            .clock_lead_ms
-            .store(lead_ms, Ordering::SeqCst);
+        server.backend.clock_lead_ms.store(lead_ms, Ordering::SeqCst);
         let queued = queue_tickets(context, EventId(1), BuyerId(2), OrderId(3)).await;
         assert!(queued.is_ok());
         let left_ms = read_people(&*context.backend, |people, _| {

@@ -52,9 +52,7 @@ impl Device {
     }
 
     async fn register(&self, server: &TestServer, token: &str) -> Answer {
-        let options = server
-            .post(&format!("{MINE}/options"), token, Value::Null)
-            .await;
+        let options = server.post(&format!("{MINE}/options"), token, Value::Null).await;
         let (client, device) = Self::data(&options.expect(200), "webauthn.create", SHOP);
         let mut public_key = catalogue::text::parse_hex(KEY_HEAD).expect("digits");
         public_key.extend(self.key.public_key().as_ref());
@@ -65,15 +63,10 @@ impl Device {
 
     /// The request for a session, signed for the shop `origin`.
     async fn signed(&self, server: &TestServer, person: &str, origin: &str) -> Value {
-        let options = server
-            .post(&format!("{SIGN_IN}/options"), "", Value::Null)
-            .await;
+        let options = server.post(&format!("{SIGN_IN}/options"), "", Value::Null).await;
         let (client, device) = Self::data(&options.expect(200), "webauthn.get", origin);
         let signed = [&device[..], &Sha256::digest(&client)].concat();
-        let signature = self
-            .key
-            .sign(&SystemRandom::new(), &signed)
-            .expect("a signature");
+        let signature = self.key.sign(&SystemRandom::new(), &signed).expect("a signature");
         json!({"id": base64(self.id), "user_id": person, "client_data": base64(client),
             "authenticator_data": base64(device), "signature": base64(signature)})
     }
@@ -120,24 +113,14 @@ fn with_other_form(request: &Value) -> Value {
     }
     let content = [r, &[2, other.len() as u8], &other].concat();
     let mut request = request.clone();
-    request["signature"] = json!(base64(
-        [&[0x30, content.len() as u8], &content[..]].concat()
-    ));
+    request["signature"] = json!(base64([&[0x30, content.len() as u8], &content[..]].concat()));
     request
 }
 
 /// Olga's `user_id`.
 fn olga(server: &TestServer) -> String {
     let address = people::address::Address::parse("olga@example.org").expect("an address");
-    base64(
-        server
-            .state
-            .config
-            .people
-            .person_id(&address)
-            .0
-            .to_be_bytes(),
-    )
+    base64(server.state.config.people.person_id(&address).0.to_be_bytes())
 }
 
 /// Checks that a session can neither replace the passkey "phone" nor erase the account.
@@ -145,9 +128,7 @@ async fn is_too_weak(server: &TestServer, session: &Value) {
     let token = token(session);
     for refused in [
         Device::new("thief").register(server, token).await,
-        server
-            .delete(&format!("{MINE}/{}", base64("phone")), token)
-            .await,
+        server.delete(&format!("{MINE}/{}", base64("phone")), token).await,
         server.delete("/api/v1/me", token).await,
     ] {
         refused.refused(403, "PASSKEY_REQUIRED");
@@ -175,16 +156,9 @@ async fn staff_with_a_passkey_needs_it_and_a_mailbox_is_not_enough() {
     let set_roles = async |roles| {
         let profile = Profile::new(address.to_string(), Language::EN);
         let profile = server.context.seal_profile(&profile);
-        let command = PeopleCommand::SetRoles {
-            person,
-            roles,
-            profile,
-        };
+        let command = PeopleCommand::SetRoles { person, roles, profile };
         let deadline = std::time::Duration::from_secs(1);
-        let set = server
-            .context
-            .backend
-            .propose_people(None, command, deadline);
+        let set = server.context.backend.propose_people(None, command, deadline);
         set.await.expect("in this process").outcome.expect("valid");
     };
     set_roles(Roles::default().with(StaffRole::Organizer)).await;
@@ -192,9 +166,7 @@ async fn staff_with_a_passkey_needs_it_and_a_mailbox_is_not_enough() {
     let phone = Device::new("phone");
     phone.register(&server, token(&first)).await.expect(201);
 
-    by_code(&server, "organizer")
-        .await
-        .refused(403, "PASSKEY_REQUIRED");
+    by_code(&server, "organizer").await.refused(403, "PASSKEY_REQUIRED");
     let buyer = by_code(&server, "buyer").await.expect(201);
     let thief = Device::new("thief");
     let refused = thief.register(&server, token(&buyer)).await;
@@ -203,9 +175,7 @@ async fn staff_with_a_passkey_needs_it_and_a_mailbox_is_not_enough() {
     let refused = server.delete(&own, token(&buyer)).await;
     refused.refused(403, "PASSKEY_REQUIRED");
 
-    let mut request = phone
-        .signed(&server, &base64(person.0.to_be_bytes()), SHOP)
-        .await;
+    let mut request = phone.signed(&server, &base64(person.0.to_be_bytes()), SHOP).await;
     request["role"] = json!("organizer");
     let session = server.post(SIGN_IN, "", request.clone()).await.expect(201);
     let again = server.post(SIGN_IN, "", request.clone()).await;
@@ -215,10 +185,7 @@ async fn staff_with_a_passkey_needs_it_and_a_mailbox_is_not_enough() {
     let refused = server.post(SIGN_IN, "", operator).await;
     refused.refused(403, "FORBIDDEN");
     let event = test_server::server::example();
-    server
-        .post("/api/v1/events", token(&session), event)
-        .await
-        .expect(201);
+    server.post("/api/v1/events", token(&session), event).await.expect(201);
     thief.register(&server, token(&session)).await.expect(201);
     assert_eq!(server.delete(&own, token(&session)).await.status, 204);
 
@@ -245,9 +212,7 @@ async fn a_passkey_counts_for_its_owner_shop_and_purpose_only() {
     let sign_in = |request| server.post(SIGN_IN, "", request);
     let genuine = phone.signed(&server, person, SHOP).await;
     sign_in(genuine.clone()).await.expect(201);
-    let phished = phone
-        .signed(&server, person, "https://tickets.evil.example")
-        .await;
+    let phished = phone.signed(&server, person, "https://tickets.evil.example").await;
     sign_in(phished).await.refused(403, "PASSKEY_INVALID");
     let other = Device::new("phone").signed(&server, person, SHOP).await;
     sign_in(other).await.refused(403, "PASSKEY_INVALID");
@@ -294,24 +259,17 @@ async fn only_a_session_with_a_passkey_changes_the_passkeys_of_staff_and_members
         phone.register(&server, token(&own)).await.expect(201);
         has_ended(&server, &earlier).await;
         is_too_weak(&server, &by_code(&server, "buyer").await.expect(201)).await;
-        by_code(&server, "organizer")
-            .await
-            .refused(403, "PASSKEY_REQUIRED");
+        by_code(&server, "organizer").await.refused(403, "PASSKEY_REQUIRED");
 
         // The session that has created the first passkey has one, and so has a buyer's session that a passkey has started.
-        Device::new("laptop")
-            .register(&server, token(&own))
-            .await
-            .expect(201);
+        Device::new("laptop").register(&server, token(&own)).await.expect(201);
         let signed = phone.signed(&server, &olga(&server), SHOP).await;
         let buyer = server.post(SIGN_IN, "", signed).await.expect(201);
         let laptop = format!("{MINE}/{}", base64("laptop"));
         assert_eq!(server.delete(&laptop, token(&buyer)).await.status, 204);
         has_ended(&server, &own).await;
         assert_eq!(server.delete("/api/v1/me", token(&buyer)).await.status, 204);
-        by_code(&server, "organizer")
-            .await
-            .refused(403, "FORBIDDEN");
+        by_code(&server, "organizer").await.refused(403, "FORBIDDEN");
     }
 }
 
@@ -323,14 +281,9 @@ async fn the_house_of_an_erased_admin_is_not_left_to_her_mailbox() {
     let own = by_code(&server, "organizer").await.expect(201);
     houses::name(&server, token(&own), "Theatre").await;
     houses::invite(&server, token(&own), "clerk@example.org", "box_office").await;
-    Device::new("phone")
-        .register(&server, token(&own))
-        .await
-        .expect(201);
+    Device::new("phone").register(&server, token(&own)).await.expect(201);
     assert_eq!(server.delete("/api/v1/me", token(&own)).await.status, 204);
-    by_code(&server, "organizer")
-        .await
-        .refused(403, "FORBIDDEN");
+    by_code(&server, "organizer").await.refused(403, "FORBIDDEN");
 
     // An invitation of another house gives a session, and only for that house.
     let otto = server.token("otto", "organizer").await;
@@ -338,10 +291,7 @@ async fn the_house_of_an_erased_admin_is_not_left_to_her_mailbox() {
     houses::invite(&server, &otto, "olga@example.org", "numbers").await;
     let session = by_code(&server, "organizer").await.expect(201);
     let count = async || {
-        let house = server
-            .get("/api/v1/house", token(&session))
-            .await
-            .expect(200);
+        let house = server.get("/api/v1/house", token(&session)).await.expect(200);
         house["houses"].as_array().map(Vec::len)
     };
     assert_eq!(count().await, Some(1));
@@ -365,20 +315,14 @@ async fn a_recorded_sign_in_starts_no_second_session() {
             let same = server.post(SIGN_IN, "", recorded.clone()).await;
             same.refused(409, "CODE_EXPIRED");
         }
-        for replayed in [
-            with_other_form(&recorded),
-            with_role(&recorded, "organizer"),
-        ] {
+        for replayed in [with_other_form(&recorded), with_role(&recorded, "organizer")] {
             let refused = server.post(SIGN_IN, "", replayed).await;
             refused.refused(403, "PASSKEY_INVALID");
         }
     }
     // Devices produce both forms.
     let fresh = phone.signed(&server, &olga(&server), SHOP).await;
-    server
-        .post(SIGN_IN, "", with_other_form(&fresh))
-        .await
-        .expect(201);
+    server.post(SIGN_IN, "", with_other_form(&fresh)).await.expect(201);
 }
 
 #[tokio::test]
@@ -400,10 +344,7 @@ async fn an_identity_provider_replaces_the_passkey_only_if_it_grants_the_role() 
             .map_err(|problem| problem.code().error)
     };
     let token = sign_in(&[]).await.expect("the role is hers");
-    Device::new("phone")
-        .register(&server, &token)
-        .await
-        .expect(201);
+    Device::new("phone").register(&server, &token).await.expect(201);
     assert_eq!(sign_in(&[]).await, Err("PASSKEY_REQUIRED"));
     assert!(sign_in(&["organizer"]).await.is_ok());
 }

@@ -36,17 +36,10 @@ impl House {
         let olga = server.token("olga", "organizer").await;
         let seats = json!([{"name": "A", "rows": 2, "seats_per_row": 10, "price": 5000}]);
         let event = event(&server, |event| event["sections"] = seats).await;
-        let house = Self {
-            server,
-            olga,
-            event,
-        };
+        let house = Self { server, olga, event };
         let account = json!({"holder": "Théâtre du Pont", "iban": "DE89370400440532013000"});
         house
-            .change(
-                "face",
-                json!({"name": "Old Theatre", "bank_account": account}),
-            )
+            .change("face", json!({"name": "Old Theatre", "bank_account": account}))
             .await;
         house
     }
@@ -59,22 +52,14 @@ impl House {
         let revision = self.get("/api/v1/house").await["revision"].take();
         let mut change = json!({"revision": revision, "face": {}});
         change[field] = value;
-        self.server
-            .patch("/api/v1/house", &self.olga, change)
-            .await
-            .expect(200);
+        self.server.patch("/api/v1/house", &self.olga, change).await.expect(200);
     }
 
     /// Imports a statement with one payment of 50.00.
     async fn receive(&self, (name, iban): (&str, &str), purpose: &str) -> Value {
-        let file =
-            format!("Date;Amount;Name;IBAN;Reference\n2027-01-15;50;{name};{iban};{purpose}\n");
-        let upload =
-            request("POST", &format!("{BANK}/statements"), &self.olga).body(Body::from(file));
-        self.server
-            .send(upload.expect("a request"))
-            .await
-            .expect(200)
+        let file = format!("Date;Amount;Name;IBAN;Reference\n2027-01-15;50;{name};{iban};{purpose}\n");
+        let upload = request("POST", &format!("{BANK}/statements"), &self.olga).body(Body::from(file));
+        self.server.send(upload.expect("a request")).await.expect(200)
     }
 
     /// Refunds an order that `payer` has paid by transfer.
@@ -88,10 +73,7 @@ impl House {
         });
         assert_eq!(self.receive(payer, reference.as_str()).await["booked"], 1);
         let path = format!("/api/v1/orders/{id}/refund");
-        let refund = self
-            .server
-            .post(&path, &self.olga, json!({"pay_out": false}))
-            .await;
+        let refund = self.server.post(&path, &self.olga, json!({"pay_out": false})).await;
         assert!(refund.status.is_success(), "{refund:?}");
         order
     }
@@ -100,17 +82,12 @@ impl House {
     async fn send_back(&self, payer: (&str, &str)) {
         let import = self.receive(payer, "Donation").await;
         let path = format!("{BANK}/entries/{}", text(&import["entries"][0]["entry_id"]));
-        let decided = self
-            .server
-            .post(&path, &self.olga, json!({"action": "return"}))
-            .await;
+        let decided = self.server.post(&path, &self.olga, json!({"action": "return"})).await;
         assert_eq!(decided.status, 204);
     }
 
     async fn create_file(&self) -> Answer {
-        self.server
-            .post(&format!("{BANK}/files"), &self.olga, json!({}))
-            .await
+        self.server.post(&format!("{BANK}/files"), &self.olga, json!({})).await
     }
 
     async fn download(&self, file: &Value) -> String {
@@ -160,10 +137,7 @@ async fn a_transfer_beyond_the_eea_waits_for_the_address_and_none_leaves_sepa() 
     house.send_back(("Deniz Kaya", TURKISH)).await;
     let first = house.create_file().await.expect(201);
     assert!(first["count"] == 1 && house.download(&first).await.contains(GERMAN));
-    assert_eq!(
-        house.held().await,
-        ["address_missing", "outside_sepa", "outside_sepa"]
-    );
+    assert_eq!(house.held().await, ["address_missing", "outside_sepa", "outside_sepa"]);
     assert_eq!(house.debt_count().await, 2);
 
     let mut tax = tax();
@@ -198,11 +172,7 @@ async fn the_debt_of_a_suspended_order_is_skipped_until_the_suspension_ends() {
         }));
         let backend = &house.server.context.backend;
         let proposed = backend.propose(order.home(), command, Duration::from_secs(5));
-        proposed
-            .await
-            .expect("a leader")
-            .outcome
-            .expect("it is paid");
+        proposed.await.expect("a leader").outcome.expect("it is paid");
     };
     suspend(true).await;
     assert_eq!(house.create_file().await.expect(201)["count"], 1);
@@ -222,16 +192,8 @@ async fn two_clerks_at_once_leave_no_transfer_behind() {
     let server = &house.server;
     let threads = occupy(&server.state.pools.calculations);
     let (mut slow, mut fast) = (Box::pin(house.create_file()), Box::pin(house.create_file()));
-    assert!(
-        until_waiting(server, "calculations", &mut slow)
-            .await
-            .is_none()
-    );
-    assert!(
-        until_waiting(server, "calculations", &mut fast)
-            .await
-            .is_none()
-    );
+    assert!(until_waiting(server, "calculations", &mut slow).await.is_none());
+    assert!(until_waiting(server, "calculations", &mut fast).await.is_none());
     drop(threads);
     // One poll starts the thread that reads the list.
     let early = (&mut slow).now_or_never();

@@ -25,11 +25,7 @@ fn id_of(preview: &Value, kind: &str) -> String {
 fn results(preview: &Value) -> Value {
     let times = preview["times"].as_array().expect("times").iter();
     let result = |time: &Value| {
-        let field = if time["moves"] == true {
-            "moved_at"
-        } else {
-            "at"
-        };
+        let field = if time["moves"] == true { "moved_at" } else { "at" };
         (crate::tours::id(time, "id"), time[field].clone())
     };
     Value::Object(times.map(result).collect::<Map<_, _>>())
@@ -57,11 +53,10 @@ async fn a_festival_moves_as_its_preview_shows() {
     festival.publish(change).await;
     festival.advance_hours(3).await;
     let (server, olga) = (&festival.server, &festival.olga);
-    let voucher = json!({"name": "Locals", "code": "LOCALS", "discount": {"share": 1000}, "ends_at": festival.at_hour(70)});
+    let voucher =
+        json!({"name": "Locals", "code": "LOCALS", "discount": {"share": 1000}, "ends_at": festival.at_hour(70)});
     festival.add_voucher(voucher).await.expect(201);
-    festival
-        .buy(&festival.buyer("ann").await, &[("Saturday", 2)])
-        .await;
+    festival.buy(&festival.buyer("ann").await, &[("Saturday", 2)]).await;
     let group = json!({"name": "School", "until": festival.at_hour(24), "sections": ["Friday"], "tickets": [{"ticket_type": "Adult", "count": 2}]});
     let reservations = festival.path("/reservations");
     server.post(&reservations, olga, group).await.expect(201);
@@ -71,8 +66,7 @@ async fn a_festival_moves_as_its_preview_shows() {
         server.post(&path, olga, request.clone()).await
     };
     let before = festival.view().await;
-    let mut request =
-        json!({"starts_at": festival.at_hour(100 + WEEK), "reason": "The road is closed."});
+    let mut request = json!({"starts_at": festival.at_hour(100 + WEEK), "reason": "The road is closed."});
     let preview = post("?check=true", &request).await.expect(200);
     for (kind, moves, optional) in [
         ("day_starts", true, false),
@@ -85,19 +79,13 @@ async fn a_festival_moves_as_its_preview_shows() {
         ("reservations_due", false, true),
     ] {
         let time = of_kind(&preview, kind);
-        assert_eq!(
-            [&time["moves"], &time["optional"]],
-            [moves, optional],
-            "{kind}"
-        );
+        assert_eq!([&time["moves"], &time["optional"]], [moves, optional], "{kind}");
         assert_eq!(time["moved_at"], weeks_later(&time["at"], 1), "{kind}");
     }
-    let notified =
-        json!({"holders": 1, "bank_transfers": 0, "reservations": 0, "orders_without_email": 1});
+    let notified = json!({"holders": 1, "bank_transfers": 0, "reservations": 0, "orders_without_email": 1});
     assert_eq!(preview["notified"], notified);
 
-    let [day, tier, due] =
-        ["day_starts", "tier_ends", "reservations_due"].map(|it| id_of(&preview, it));
+    let [day, tier, due] = ["day_starts", "tier_ends", "reservations_due"].map(|it| id_of(&preview, it));
     let past = festival.at_hour(1);
     for (field, value) in [
         ("starts_at", json!("Friday")),
@@ -107,10 +95,7 @@ async fn a_festival_moves_as_its_preview_shows() {
     ] {
         let mut bad = request.clone();
         bad[field] = value;
-        assert_eq!(
-            post("", &bad).await.refused(422, "FIELD_INVALID")["field"],
-            field
-        );
+        assert_eq!(post("", &bad).await.refused(422, "FIELD_INVALID")["field"], field);
     }
     request["moves"] = json!({tier: false, due: true});
     request["expected"] = results(&preview);
@@ -120,10 +105,7 @@ async fn a_festival_moves_as_its_preview_shows() {
     request["expected"] = json!({});
     request["expected"] = results(&post("?check=true", &request).await.expect(200));
     let saved = post("", &request).await.expect(200);
-    assert_eq!(
-        post("", &request).await.expect(200)["version"],
-        saved["version"]
-    );
+    assert_eq!(post("", &request).await.expect(200)["version"], saved["version"]);
     let view = festival.view().await;
     for (pointer, hour) in [
         ("/about/doors_at", 99 + WEEK),
@@ -135,17 +117,10 @@ async fn a_festival_moves_as_its_preview_shows() {
         ("/areas/5/ends_at", 80 + WEEK),
         ("/areas/6/ends_at", 2),
     ] {
-        assert_eq!(
-            view.pointer(pointer),
-            Some(&json!(festival.at_hour(hour))),
-            "{pointer}"
-        );
+        assert_eq!(view.pointer(pointer), Some(&json!(festival.at_hour(hour))), "{pointer}");
     }
     let after = post("?check=true", &request).await.expect(200);
-    assert_eq!(
-        of_kind(&after, "reservations_due")["at"],
-        festival.at_hour(24 + WEEK)
-    );
+    assert_eq!(of_kind(&after, "reservations_due")["at"], festival.at_hour(24 + WEEK));
     assert_eq!(of_kind(&after, "voucher_ends")["at"], festival.at_hour(70));
 
     festival.advance_hours(170).await;
@@ -157,9 +132,7 @@ async fn a_festival_moves_as_its_preview_shows() {
 async fn the_email_gives_the_reason_until_the_next_change() {
     let festival = Festival::new().await;
     let (server, olga) = (&festival.server, &festival.olga);
-    let (order, _) = festival
-        .buy(&festival.buyer("ann").await, &[("Saturday", 1)])
-        .await;
+    let (order, _) = festival.buy(&festival.buyer("ann").await, &[("Saturday", 1)]).await;
     let order = text::parse_order(&order).expect("an id");
     let change_mail = || {
         let found = server
@@ -172,22 +145,15 @@ async fn the_email_gives_the_reason_until_the_next_change() {
         };
         message.text
     };
-    let request =
-        json!({"starts_at": festival.at_hour(100 + WEEK), "reason": "The road is closed"});
+    let request = json!({"starts_at": festival.at_hour(100 + WEEK), "reason": "The road is closed"});
     let path = festival.path("/postponements");
     server.post(&path, olga, request.clone()).await.expect(200);
     assert!(change_mail().contains("The road is closed. The event has changed."));
-    festival
-        .change(json!({"venue": "Hillside"}))
-        .await
-        .expect(200);
+    festival.change(json!({"venue": "Hillside"})).await.expect(200);
     assert!(!change_mail().contains("The road"));
 
     let cancel = json!({"action": "cancel"});
-    server
-        .patch(&festival.path("/sale"), olga, cancel)
-        .await
-        .expect(200);
+    server.patch(&festival.path("/sale"), olga, cancel).await.expect(200);
     server
         .post(&path, olga, request)
         .await
@@ -220,24 +186,17 @@ async fn the_phases_of_a_tour_move_on_request_and_keep_their_order() {
     let expected = results(&post("?check=true", &request).await.expect(200));
     request["expected"] = expected.clone();
     // An earlier attempt has moved the phase, and failed before the event.
-    let [opens_at, ends_at] =
-        ["phase_opens", "phase_ends"].map(|it| &of_kind(&preview, it)["moved_at"]);
+    let [opens_at, ends_at] = ["phase_opens", "phase_ends"].map(|it| &of_kind(&preview, it)["moved_at"]);
     let moved = json!({"opens_at": opens_at, "ends_at": ends_at});
     tour.change_phase(1, moved).await.expect(200);
     post("", &request).await.expect(200);
-    assert_eq!(
-        results(&post("?check=true", &request).await.expect(200)),
-        expected
-    );
+    assert_eq!(results(&post("?check=true", &request).await.expect(200)), expected);
 
     request["expected"] = json!({});
     request["starts_at"] = json!(weeks_later(&night["about"]["starts_at"], 2));
     post("", &request).await.expect(200);
     let after = post("?check=true", &request).await.expect(200);
-    assert_eq!(
-        of_kind(&after, "phase_opens")["at"],
-        weeks_later(opens_at, 1)
-    );
+    assert_eq!(of_kind(&after, "phase_opens")["at"], weeks_later(opens_at, 1));
 }
 
 #[tokio::test]
@@ -247,11 +206,7 @@ async fn an_earlier_date_leaves_no_sale_behind_and_shows_shortened_deadlines() {
     let path = format!("/api/v1/events/{}/postponements", tour.nights[0]);
     let request = json!({"starts_at": tour.in_hours(50)});
     let check = format!("{path}?check=true");
-    let preview = tour
-        .server
-        .post(&check, &tour.olga, request.clone())
-        .await
-        .expect(200);
+    let preview = tour.server.post(&check, &tour.olga, request.clone()).await.expect(200);
     for kind in ["sale_opens", "phase_opens"] {
         assert_eq!(of_kind(&preview, kind)["conflicts"], true, "{kind}");
     }
@@ -262,9 +217,7 @@ async fn an_earlier_date_leaves_no_sale_behind_and_shows_shortened_deadlines() {
 
     let mut festival = Festival::planned().await;
     let rules = json!({"returns": {"kept": 0}, "returns_end_at": festival.at_hour(90)});
-    festival
-        .publish(|it| it["about"] = json!({"after_sale": rules}))
-        .await;
+    festival.publish(|it| it["about"] = json!({"after_sale": rules})).await;
     let (server, olga) = (&festival.server, &festival.olga);
     let group = json!({"name": "School", "until": festival.at_hour(150), "sections": ["Friday"], "tickets": [{"ticket_type": "Adult", "count": 1}]});
     server

@@ -61,11 +61,7 @@ impl House {
     async fn copy(&self, event: &str, hours: u64) -> String {
         let series = json!({"dates": [self.after(hours)], "publish": true});
         let path = format!("{}/series", path(event));
-        let answer = self
-            .server
-            .post(&path, &self.olga, series)
-            .await
-            .expect(200);
+        let answer = self.server.post(&path, &self.olga, series).await.expect(200);
         column(&answer["dates"], "event_id").remove(0)
     }
 
@@ -74,10 +70,7 @@ impl House {
     }
 
     async fn change(&self, rest: &str, change: Value, status: u16) -> Value {
-        self.server
-            .patch(&path(rest), &self.olga, change)
-            .await
-            .expect(status)
+        self.server.patch(&path(rest), &self.olga, change).await.expect(status)
     }
 
     /// Returns the status of each date.
@@ -101,12 +94,7 @@ impl House {
         (self.server.reserve(event, &token, want).await, token)
     }
 
-    async fn choose(
-        &self,
-        (order, buyer): &(String, String),
-        types: [&str; 2],
-        status: u16,
-    ) -> Value {
+    async fn choose(&self, (order, buyer): &(String, String), types: [&str; 2], status: u16) -> Value {
         let (path, types) = (format!("{order}/ticket-types"), json!({"types": types}));
         self.server.post(&path, buyer, types).await.expect(status)
     }
@@ -127,11 +115,7 @@ async fn a_change_for_all_dates_keeps_what_is_special_about_each() {
     house.change(&abroad, json!({"date_of": gala}), 200).await;
     let cancelled = house.copy(&first, 120).await;
     house
-        .change(
-            &format!("{cancelled}/sale"),
-            json!({"action": "cancel"}),
-            200,
-        )
+        .change(&format!("{cancelled}/sale"), json!({"action": "cancel"}), 200)
         .await;
 
     let before = house.get(&gala).await;
@@ -139,9 +123,7 @@ async fn a_change_for_all_dates_keeps_what_is_special_about_each() {
     change["about"] = json!({"description": "With music", "starts_at": house.after(49)});
     let results = ["done", "done", "refused"];
     assert_eq!(
-        house
-            .change_all(&format!("{first}?check=true"), change.clone())
-            .await,
+        house.change_all(&format!("{first}?check=true"), change.clone()).await,
         results
     );
     assert_eq!(house.get(&gala).await, before);
@@ -151,11 +133,7 @@ async fn a_change_for_all_dates_keeps_what_is_special_about_each() {
     assert_eq!(after["about"]["description"], "With music");
     assert_eq!(after["about"]["starts_at"], before["about"]["starts_at"]);
     assert_eq!(house.change_all(&first, change).await, results);
-    assert_eq!(
-        house.get(&gala).await,
-        after,
-        "a repetition changes nothing"
-    );
+    assert_eq!(house.get(&gala).await, after, "a repetition changes nothing");
 
     // Both dates now have three types, in different orders.
     house.change(&first, added("Patron", 8000), 200).await;
@@ -164,16 +142,10 @@ async fn a_change_for_all_dates_keeps_what_is_special_about_each() {
         house.change_all(&first, by_position).await,
         ["done", "refused", "refused"]
     );
-    assert_eq!(
-        house.change_all(&first, retired("Patron")).await,
-        ["done"; 3]
-    );
+    assert_eq!(house.change_all(&first, retired("Patron")).await, ["done"; 3]);
     let later = house.copy(&gala, 144).await;
     let inherited = house.get(&later).await;
-    assert_eq!(
-        column(&inherited["ticket_types"], "name"),
-        ["Full", "Child"]
-    );
+    assert_eq!(column(&inherited["ticket_types"], "name"), ["Full", "Child"]);
     assert_eq!(inherited["sections"][0]["type_prices"], json!([1000]));
 
     let eve = house.server.token("eve", "organizer").await;
@@ -182,15 +154,9 @@ async fn a_change_for_all_dates_keeps_what_is_special_about_each() {
     let refused = house.server.post("/api/v1/events", &eve, foreign).await;
     assert_eq!(refused.expect(422)["field"], "date_of");
     let left = house.change(&first, json!({"date_of": ""}), 200).await;
-    assert_eq!(
-        house.change(&first, json!({"date_of": ""}), 200).await,
-        left
-    );
+    assert_eq!(house.change(&first, json!({"date_of": ""}), 200).await, left);
     assert_eq!(house.dates(&first).await, [first.as_str()]);
-    assert_eq!(
-        house.dates(&gala).await,
-        [gala.clone(), abroad, cancelled, later]
-    );
+    assert_eq!(house.dates(&gala).await, [gala.clone(), abroad, cancelled, later]);
 }
 
 #[tokio::test]
@@ -249,35 +215,21 @@ async fn promo_codes_are_shared_by_code_and_inherited_while_they_are_valid() {
                 .expect(201);
         }
     }
-    let names = async |event: &str| {
-        column(
-            &house.get(&format!("{event}/vouchers")).await["vouchers"],
-            "name",
-        )
-    };
+    let names = async |event: &str| column(&house.get(&format!("{event}/vouchers")).await["vouchers"], "name");
     assert_eq!(names(&second).await, ["Friends", "Prizes"]);
     assert_eq!(
-        house
-            .change_all(&format!("{first}/vouchers/1"), json!({}))
-            .await,
+        house.change_all(&format!("{first}/vouchers/1"), json!({})).await,
         ["done"; 2]
     );
     assert_eq!(names(&second).await, ["Friends", "Prizes", "Press"]);
     let (friends, end) = (format!("{first}/vouchers/2"), house.after(0));
-    assert_eq!(
-        house.change_all(&friends, json!({"ends_at": end})).await,
-        ["done"; 2]
-    );
+    assert_eq!(house.change_all(&friends, json!({"ends_at": end})).await, ["done"; 2]);
     let third = house.copy(&second, 96).await;
     assert_eq!(names(&third).await, ["Press"]);
     let (order, buyer) = house.hold(&third, "ann").await;
     let used = house
         .server
-        .post(
-            &format!("{order}/voucher"),
-            &buyer,
-            json!({"code": "press"}),
-        )
+        .post(&format!("{order}/voucher"), &buyer, json!({"code": "press"}))
         .await;
     assert_eq!(used.expect(200)["price"]["amount"], 4800);
 
@@ -309,10 +261,7 @@ async fn ticket_types_are_added_and_retired_during_a_sale() {
     );
 
     house.change(&event, retired("Child"), 200).await;
-    assert_eq!(
-        house.choose(&ben, ["Child", "Child"], 422).await["field"],
-        "types[1]"
-    );
+    assert_eq!(house.choose(&ben, ["Child", "Child"], 422).await["field"], "types[1]");
     house.choose(&ben, ["Full", "Child"], 200).await;
     assert_eq!(
         column(&house.pay(&ben).await["seats"], "ticket_type"),
@@ -335,26 +284,16 @@ async fn ticket_types_are_added_and_retired_during_a_sale() {
         ("name", json!({"name": "Kid", "retired": true})),
         ("name", json!({"name": " ", "add": true})),
         ("companion", json!({"name": "Child", "companion": true})),
-        (
-            "prices",
-            json!({"name": "Kid", "add": true, "prices": {"A": 1}}),
-        ),
+        ("prices", json!({"name": "Kid", "add": true, "prices": {"A": 1}})),
         ("prices", json!({"name": "Child", "prices": {"Z": 1}})),
-        (
-            "prices",
-            json!({"name": "Child", "prices": {"A": u64::MAX}}),
-        ),
+        ("prices", json!({"name": "Child", "prices": {"A": u64::MAX}})),
     ] {
-        let refused = house
-            .change(&event, json!({"ticket_types": [entry]}), 422)
-            .await;
+        let refused = house.change(&event, json!({"ticket_types": [entry]}), 422).await;
         assert_eq!(refused["field"], format!("ticket_types[0].{field}"));
     }
     assert_eq!(house.get(&event).await, before);
     for number in 4..=8 {
-        house
-            .change(&event, added(&format!("Type {number}"), 1), 200)
-            .await;
+        house.change(&event, added(&format!("Type {number}"), 1), 200).await;
     }
     assert_eq!(
         house.change(&event, added("Type 9", 1), 422).await["field"],
@@ -372,20 +311,13 @@ async fn a_festival_is_corrected_until_it_is_over() {
     house.olga = house.server.token("olga", "organizer").await;
     let section = json!({"name": "A", "price": 600, "capacity": 50});
     house
-        .change(
-            &event,
-            json!({"sections": [section], "about": {"re_entry": true}}),
-            200,
-        )
+        .change(&event, json!({"sections": [section], "about": {"re_entry": true}}), 200)
         .await;
     assert_eq!(house.get(&event).await["sections"][0]["capacity"], 50);
     let order = house.hold(&event, "ann").await;
     assert_eq!(house.pay(&order).await["price"]["amount"], 1200);
     let moved = json!({"about": {"starts_at": house.after(1)}});
-    assert_eq!(
-        house.change(&event, moved, 409).await["field"],
-        "about.starts_at"
-    );
+    assert_eq!(house.change(&event, moved, 409).await["field"], "about.starts_at");
     house.server.backend.advance(42 * HOUR_S * 1_000);
     house.olga = house.server.token("olga", "organizer").await;
     house.change(&event, json!({"max_per_order": 2}), 409).await;

@@ -75,10 +75,7 @@ async fn the_script_calculates_each_buyers_status_from_the_public_document() {
     let (olga, mut event) = (server.token("olga", "organizer").await, example());
     event["queue"] = json!({"admit_per_minute": 18});
     event["sections"] = json!([{"name": "Floor", "capacity": 100, "price": 3000}]);
-    let created = server
-        .post("/api/v1/events", &olga, event)
-        .await
-        .expect(201);
+    let created = server.post("/api/v1/events", &olga, event).await.expect(201);
     let event = created["event_id"].as_str().expect("an id");
     let mut tokens = Vec::new();
     for person in 0..450 {
@@ -90,10 +87,7 @@ async fn the_script_calculates_each_buyers_status_from_the_public_document() {
     let document = async || {
         server.backend.advance(1_100);
         let answer = poll(&server, event).await;
-        assert!(
-            !answer.headers.contains_key("ratelimit"),
-            "it has no budget"
-        );
+        assert!(!answer.headers.contains_key("ratelimit"), "it has no budget");
         answer.expect(200)
     };
     let status = async |token: &str| server.get("/api/v1/queue/status", token).await.expect(200);

@@ -27,8 +27,7 @@ fn tax() -> Value {
 
 async fn taxed_event(server: &TestServer) -> String {
     let change = |event: &mut Value| {
-        event["ticket_types"] =
-            json!([{"name": "Adults"}, {"name": "Children"}, {"name": "Schools"}]);
+        event["ticket_types"] = json!([{"name": "Adults"}, {"name": "Children"}, {"name": "Schools"}]);
         for section in event["sections"].as_array_mut().expect("sections") {
             section["type_prices"] = json!([4599, 1000]);
         }
@@ -63,13 +62,7 @@ async fn a_receipt_keeps_what_applied_and_a_return_corrects_it_to_the_cent() {
     let server = TestServer::start().await;
     let event = taxed_event(&server).await;
     let ann = server.token("ann", "buyer").await;
-    let order = paid(
-        &server,
-        &event,
-        &ann,
-        &["Adults", "Children", "Schools", "Adults"],
-    )
-    .await;
+    let order = paid(&server, &event, &ann, &["Adults", "Children", "Schools", "Adults"]).await;
     let receipts = format!("{order}/receipts");
     let listed = server.get(&receipts, &ann).await.expect(200);
     let receipt = listed["receipts"][0].clone();
@@ -113,12 +106,9 @@ async fn a_receipt_keeps_what_applied_and_a_return_corrects_it_to_the_cent() {
     let all = all["receipts"].as_array().expect("receipts").clone();
     assert_eq!(all.len(), 4);
     let sum = |part: &[Value], rate: u64, member: &str| -> u64 {
-        let taxes = part
-            .iter()
-            .flat_map(|one| one["tax"].as_array().expect("tax"));
+        let taxes = part.iter().flat_map(|one| one["tax"].as_array().expect("tax"));
         let own = taxes.filter(|tax| tax["rate"] == rate);
-        own.map(|tax| tax[member].as_u64().expect("an amount"))
-            .sum()
+        own.map(|tax| tax[member].as_u64().expect("an amount")).sum()
     };
     for rate in [1900, 700, 0] {
         for member in ["net", "tax"] {
@@ -130,13 +120,9 @@ async fn a_receipt_keeps_what_applied_and_a_return_corrects_it_to_the_cent() {
         let own = correction["number"].as_str().expect("a number");
         assert!(own.ends_with(&format!("-C{}", at + 1)), "{own}");
     }
-    let pdf = server
-        .get(&format!("{order}/receipt.pdf?correction=3"), &ann)
-        .await;
+    let pdf = server.get(&format!("{order}/receipt.pdf?correction=3"), &ann).await;
     assert!(pdf.bytes.starts_with(b"%PDF"), "{pdf:?}");
-    let none = server
-        .get(&format!("{order}/receipt.pdf?correction=4"), &ann)
-        .await;
+    let none = server.get(&format!("{order}/receipt.pdf?correction=4"), &ann).await;
     none.refused(404, "NOT_FOUND");
 }
 
@@ -146,10 +132,7 @@ async fn an_order_without_a_price_or_a_payment_has_no_receipt_and_one_without_ta
     let event = server.event(|_| ()).await;
     let ann = server.token("ann", "buyer").await;
     let order = paid(&server, &event, &ann, &[""]).await;
-    let listed = server
-        .get(&format!("{order}/receipts"), &ann)
-        .await
-        .expect(200);
+    let listed = server.get(&format!("{order}/receipts"), &ann).await.expect(200);
     assert_eq!(listed["receipts"][0]["tax"], json!([]));
     assert_eq!(listed["address_until"], Value::Null);
     let pdf = server.get(&format!("{order}/receipt.pdf"), &ann).await;
@@ -159,10 +142,7 @@ async fn an_order_without_a_price_or_a_payment_has_no_receipt_and_one_without_ta
     refused.refused(409, "INVOICE_ADDRESS_CLOSED");
 
     let held = server.reserve(&event, &ann, best(1)).await;
-    let listed = server
-        .get(&format!("{held}/receipts"), &ann)
-        .await
-        .expect(200);
+    let listed = server.get(&format!("{held}/receipts"), &ann).await.expect(200);
     assert_eq!(listed["receipts"], json!([]));
     let ben = server.token("ben", "buyer").await;
     let foreign = server.get(&format!("{order}/receipts"), &ben).await;
@@ -215,14 +195,9 @@ fn check_with(name: &str, xml: &[u8], rules: &[&str]) {
     let Some(python) = python("python", "factur-x==7.8 saxonche==13.1.1") else {
         return;
     };
-    let file =
-        std::env::temp_dir().join(format!("usher-invoice-{}-{name}.xml", std::process::id()));
+    let file = std::env::temp_dir().join(format!("usher-invoice-{}-{name}.xml", std::process::id()));
     std::fs::write(&file, xml).expect("the folder is writable");
-    let checked = Command::new(python)
-        .args(["-c", CHECK])
-        .arg(&file)
-        .args(rules)
-        .output();
+    let checked = Command::new(python).args(["-c", CHECK]).arg(&file).args(rules).output();
     std::fs::remove_file(&file).expect("the file is ours");
     let checked = checked.expect("Python starts");
     let said = [checked.stdout, checked.stderr].concat();
@@ -238,10 +213,7 @@ async fn a_company_gets_an_invoice_that_programs_accept() {
     let ann = server.token("ann", "buyer").await;
     let types = ["Adults", "Children", "Children", "Children", "Schools"];
     let order = paid(&server, &event, &ann, &types).await;
-    let (address, xml) = (
-        format!("{order}/invoice-address"),
-        format!("{order}/receipt.xml"),
-    );
+    let (address, xml) = (format!("{order}/invoice-address"), format!("{order}/receipt.xml"));
     server.get(&xml, &ann).await.refused(404, "NOT_FOUND");
     for (field, value) in [
         ("company", json!(" ")),
@@ -262,12 +234,7 @@ async fn a_company_gets_an_invoice_that_programs_accept() {
     let invoice = server.get(&xml, &ann).await;
     assert_eq!(invoice.header("content-type"), "application/xml");
     let text = String::from_utf8_lossy(&invoice.bytes).into_owned();
-    for part in [
-        "Ost &amp; Sons",
-        "Old Theatre &lt;Ltd&gt;",
-        "Gala",
-        "DE123456789",
-    ] {
+    for part in ["Ost &amp; Sons", "Old Theatre &lt;Ltd&gt;", "Gala", "DE123456789"] {
         assert!(text.contains(part), "{part} is not in {text}");
     }
     check("invoice", &invoice.bytes);
@@ -368,9 +335,7 @@ async fn tax_that_no_receipt_could_state_is_refused_at_its_field() {
     ] {
         let mut wrong = tax();
         *wrong.pointer_mut(pointer).expect("the example has it") = value;
-        let refused = server
-            .patch(&path, &olga, json!({"about": {"tax": wrong}}))
-            .await;
+        let refused = server.patch(&path, &olga, json!({"about": {"tax": wrong}})).await;
         let refused = refused.refused(422, "FIELD_INVALID");
         assert_eq!(refused["field"], format!("about.tax.{field}"));
     }
@@ -395,17 +360,10 @@ async fn the_journal_has_every_receipt_by_rate_and_corrections_take_it_back() {
     let order = paid(&server, &event, &ann, &["Adults", "Children"]).await;
     let path = format!("/api/v1/organizer/lists/journal?events={event}");
     let journal = server.get(&path, &olga).await.expect(200);
-    let receipts = server
-        .get(&format!("{order}/receipts"), &ann)
-        .await
-        .expect(200);
+    let receipts = server.get(&format!("{order}/receipts"), &ann).await.expect(200);
     let lines = journal["lines"].as_array().expect("lines");
     assert_eq!(lines.len(), 2);
-    assert!(
-        lines
-            .iter()
-            .all(|line| line[1] == receipts["receipts"][0]["number"])
-    );
+    assert!(lines.iter().all(|line| line[1] == receipts["receipts"][0]["number"]));
     // 45.99 without the fee of 2.50.
     let reduced = lines
         .iter()
@@ -413,16 +371,11 @@ async fn the_journal_has_every_receipt_by_rate_and_corrections_take_it_back() {
     let reduced = reduced.and_then(Value::as_array).expect("a line for 7 %");
     assert_eq!(reduced[6..9], ["40.64", "2.85", "43.49"]);
 
-    let refund = server
-        .post(&format!("{order}/refund"), &olga, json!({}))
-        .await;
+    let refund = server.post(&format!("{order}/refund"), &olga, json!({})).await;
     refund.expect(202);
     let journal = server.get(&path, &olga).await.expect(200);
     assert_eq!(journal["count"], 4);
-    assert_eq!(
-        journal["lines"][3][2], lines[0][1],
-        "it names what it corrects"
-    );
+    assert_eq!(journal["lines"][3][2], lines[0][1], "it names what it corrects");
     for sum in journal["sums"].as_array().expect("sums") {
         assert_eq!(sum.as_array().expect("cells")[6..9], ["0.00"; 3]);
     }
@@ -442,10 +395,7 @@ async fn the_box_office_adds_the_company_of_a_caller() {
     let olga = server.token("olga", "organizer").await;
     server.patch(&path, &olga, company()).await.expect(200);
     let receipts = server.get(&format!("{order}/receipts"), &ann).await;
-    assert_eq!(
-        receipts.expect(200)["address"]["company"],
-        company()["company"]
-    );
+    assert_eq!(receipts.expect(200)["address"]["company"], company()["company"]);
 }
 
 async fn documents(server: &TestServer, order: &str, token: &str) -> Vec<Value> {
@@ -461,11 +411,7 @@ fn balance(documents: &[Value], rate: u64) -> [i64; 2] {
             let rates = document["tax"].as_array().expect("tax").iter();
             let own = rates.filter(|tax| tax["rate"] == rate);
             let sum: i64 = own.filter_map(|tax| tax[member].as_i64()).sum();
-            if document["corrects"].is_null() {
-                sum
-            } else {
-                -sum
-            }
+            if document["corrects"].is_null() { sum } else { -sum }
         };
         documents.iter().map(of_document).sum()
     })
@@ -485,10 +431,7 @@ async fn another_company_gets_a_replacement_for_what_a_partial_refund_has_left()
     let ann = server.token("ann", "buyer").await;
     let olga = server.token("olga", "organizer").await;
     let order = paid(&server, &event, &ann, &["Adults", "Children"]).await;
-    let (address, refund) = (
-        format!("{order}/invoice-address"),
-        format!("{order}/refund"),
-    );
+    let (address, refund) = (format!("{order}/invoice-address"), format!("{order}/refund"));
     server.patch(&address, &ann, company()).await.expect(200);
     let first = xml(&server, &order, "", &ann).await;
 
@@ -514,10 +457,7 @@ async fn another_company_gets_a_replacement_for_what_a_partial_refund_has_left()
     assert_eq!(all[4]["corrects"], all[2]["number"]);
     assert_eq!(all[5]["replaces"], all[2]["number"]);
     assert_eq!(all[5]["price"]["amount"], 12_599);
-    assert_eq!(
-        [1900, 700].map(|rate| balance(&all[..5], rate)),
-        [[0; 2]; 2]
-    );
+    assert_eq!([1900, 700].map(|rate| balance(&all[..5], rate)), [[0; 2]; 2]);
     assert_eq!(xml(&server, &order, "?document=2", &ann).await, first);
     let cancellation = xml(&server, &order, "?document=4", &ann).await;
     assert!(cancellation.contains("Ost &amp; Sons"), "{cancellation}");
@@ -574,10 +514,7 @@ async fn the_invoice_for_another_seat_has_its_own_tax_and_keeps_its_position(pla
     let ann = server.token("ann", "buyer").await;
     let olga = server.token("olga", "organizer").await;
     let order = paid(&server, &event, &ann, &[""]).await;
-    let (path, change) = (
-        format!("/api/v1/events/{event}"),
-        json!({"about": about(700)}),
-    );
+    let (path, change) = (format!("/api/v1/events/{event}"), json!({"about": about(700)}));
     server.patch(&path, &olga, change).await.expect(200);
     let shown = server.get(&order, &ann).await.expect(200);
     let path = order.replace("/orders/", "/organizer/orders/") + "/move";

@@ -10,8 +10,7 @@ use api_types::feed::FACT_TYPES;
 use api_types::problem::Code;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference");
-const MARKER: &str =
-    "<!-- Generated below: cargo xtask check api renew_the_reference -- --run-ignored=only -->";
+const MARKER: &str = "<!-- Generated below: cargo xtask check api renew_the_reference -- --run-ignored=only -->";
 
 /// A list of the items below each heading. Headings are sorted, and items keep their order.
 fn lists(items: Vec<(String, String)>) -> String {

@@ -64,8 +64,7 @@ impl Sale {
     }
 
     async fn report(&self, name: &str) -> Value {
-        self.get(&format!("/api/v1/events/{}/{name}", self.event))
-            .await
+        self.get(&format!("/api/v1/events/{}/{name}", self.event)).await
     }
 
     async fn needs_attention(&self, kind: &str) -> bool {
@@ -87,9 +86,7 @@ impl Sale {
 
     async fn give_back(&self, ticket: &str, amount: u64) -> Answer {
         let request = json!({"ticket_ids": [ticket], "refund": {"amount": amount}});
-        self.server
-            .post("/api/v1/returns", &self.ann, request)
-            .await
+        self.server.post("/api/v1/returns", &self.ann, request).await
     }
 
     async fn refund(&self, order: &str, request: Value) {
@@ -120,8 +117,7 @@ impl Sale {
             carried: Vec::new(),
             transfer_clerk: None,
         };
-        self.propose(order, Command::RecordDispute(Box::new(report)))
-            .await;
+        self.propose(order, Command::RecordDispute(Box::new(report))).await;
     }
 
     /// Ann's email has the first of `stated`, and then must have the others and none of `absent`.
@@ -150,11 +146,7 @@ async fn a_cash_ticket_that_is_returned_at_home_is_owed_at_the_box_office(placem
     let figures = ["owed", "owed_amount", "failed"].map(|name| &refunds[name]);
     assert_eq!(figures, [1, 4_500, 0]);
     assert!(sale.needs_attention("payouts_owed").await);
-    let stated = [
-        "Collect your refund: Gala",
-        "owes you €45",
-        "at the box office",
-    ];
+    let stated = ["Collect your refund: Gala", "owes you €45", "at the box office"];
     sale.check_mail(&stated, &["refunded to your original payment method"])
         .await;
 }
@@ -164,8 +156,7 @@ async fn a_refund_that_the_provider_cannot_make_is_pending_and_then_a_debt(place
     let sale = Sale::with_returns(placement, json!({"kept": 0})).await;
     let (path, tickets) = sale.server.buy(&sale.event, &sale.ann, ["A-1-2"]).await;
     let reference = "pay".into();
-    *sale.server.gateway.refunds.lock().expect("no panics") =
-        vec![GatewayAnswer::Accepted { reference }];
+    *sale.server.gateway.refunds.lock().expect("no panics") = vec![GatewayAnswer::Accepted { reference }];
     sale.give_back(&tickets[0], 5_000).await.expect(202);
     for _ in 0..1_000 {
         if sale.report("refunds").await["waiting"] == 1 {
@@ -185,10 +176,7 @@ async fn a_refund_that_the_provider_cannot_make_is_pending_and_then_a_debt(place
     let stated = ["was not possible", "owes you €50"];
     sale.check_mail(
         &stated,
-        &[
-            "we will try again",
-            "refunded to your original payment method",
-        ],
+        &["we will try again", "refunded to your original payment method"],
     )
     .await;
 }
@@ -197,13 +185,9 @@ in_both_placements!(a_refund_without_tickets_counts_for_the_next_return);
 async fn a_refund_without_tickets_counts_for_the_next_return(placement: Placement) {
     let sale = Sale::with_returns(placement, json!({"kept": 0})).await;
     let (order, tickets) = sale.server.buy(&sale.event, &sale.ann, ["A-1-2"]).await;
-    sale.refund(&order, json!({"amount": {"amount": 2_000}}))
+    sale.refund(&order, json!({"amount": {"amount": 2_000}})).await;
+    sale.check_mail(&["€20 is being refunded", "Refunded: Gala"], &["No longer valid"])
         .await;
-    sale.check_mail(
-        &["€20 is being refunded", "Refunded: Gala"],
-        &["No longer valid"],
-    )
-    .await;
     assert_eq!(sale.report("refunds").await["paid_amount"], 3_000);
     assert_eq!(sale.stated_refund(&tickets[0]).await, 3_000);
     let refused = sale.give_back(&tickets[0], 5_000).await;
@@ -220,15 +204,11 @@ in_both_placements!(no_money_is_promised_after_a_chargeback_or_a_bounced_debit);
 async fn no_money_is_promised_after_a_chargeback_or_a_bounced_debit(placement: Placement) {
     let sale = Sale::with_returns(placement, json!({"kept": 0})).await;
     let (order, tickets) = sale.server.buy(&sale.event, &sale.ann, ["A-1-2"]).await;
-    sale.dispute(&order, DisputeStatus::ChargedBack, 5_000)
-        .await;
+    sale.dispute(&order, DisputeStatus::ChargedBack, 5_000).await;
     let shown = sale.get(&order).await;
     assert_eq!(shown["money"]["charged_back"]["amount"], 5_000);
     let dispute = &shown["disputes"][0];
-    assert_eq!(
-        [&dispute["status"], &dispute["reason"]],
-        ["charged_back", "fraudulent"]
-    );
+    assert_eq!([&dispute["status"], &dispute["reason"]], ["charged_back", "fraudulent"]);
     assert_eq!(sale.stated_refund(&tickets[0]).await, Value::Null);
     assert!(sale.needs_attention("chargebacks").await);
     assert_eq!(sale.report("live").await["income"], 0);
@@ -258,33 +238,22 @@ async fn no_money_is_promised_after_a_chargeback_or_a_bounced_debit(placement: P
 in_both_placements!(an_order_keeps_its_return_terms_until_the_event_is_cancelled);
 async fn an_order_keeps_its_return_terms_until_the_event_is_cancelled(placement: Placement) {
     let sale = Sale::with_returns(placement, json!({"kept": 2000})).await;
-    let (_, tickets) = sale
-        .server
-        .buy(&sale.event, &sale.ann, ["A-1-2", "A-1-3"])
-        .await;
+    let (_, tickets) = sale.server.buy(&sale.event, &sale.ann, ["A-1-2", "A-1-3"]).await;
     let path = format!("/api/v1/events/{}", sale.event);
     sale.server.backend.advance(2_000);
     let change = json!({"about": {"after_sale": {"pass_on": false}}});
-    sale.server
-        .patch(&path, &sale.olga, change)
-        .await
-        .expect(200);
+    sale.server.patch(&path, &sale.olga, change).await.expect(200);
     assert_eq!(sale.stated_refund(&tickets[0]).await, 4_000);
     sale.give_back(&tickets[0], 4_000).await.expect(202);
     let (path, cancel) = (format!("{path}/sale"), json!({"action": "cancel"}));
-    sale.server
-        .patch(&path, &sale.olga, cancel)
-        .await
-        .expect(200);
+    sale.server.patch(&path, &sale.olga, cancel).await.expect(200);
     assert_eq!(sale.stated_refund(&tickets[1]).await, Value::Null);
     let late = sale.give_back(&tickets[1], 4_000).await;
     assert_eq!(late.error(), "RETURNS_ENDED");
 }
 
 in_both_placements!(a_ticket_is_not_returned_for_credit_of_a_customer_without_an_account);
-async fn a_ticket_is_not_returned_for_credit_of_a_customer_without_an_account(
-    placement: Placement,
-) {
+async fn a_ticket_is_not_returned_for_credit_of_a_customer_without_an_account(placement: Placement) {
     let sale = Sale::with_returns(placement, json!({"kept": 0, "as_credit": true})).await;
     let (id, cash) = sale.sell_for_cash(None).await;
     let split = json!({"ticket_ids": [cash], "email": ANN});
@@ -293,11 +262,7 @@ async fn a_ticket_is_not_returned_for_credit_of_a_customer_without_an_account(
     let shown = ticket(&sale.server, &cash, &sale.ann).await;
     assert_eq!(shown["status"], "valid");
     assert!(shown["refund"].is_null() && shown["refund_credit"].is_null());
-    let request =
-        json!({"ticket_ids": [cash], "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
-    let refused = sale
-        .server
-        .post("/api/v1/returns", &sale.ann, request)
-        .await;
+    let request = json!({"ticket_ids": [cash], "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
+    let refused = sale.server.post("/api/v1/returns", &sale.ann, request).await;
     assert_eq!(refused.error(), "RETURNS_ENDED");
 }

@@ -16,9 +16,7 @@ pub async fn send_webhook(server: &TestServer, body: &Value) -> Answer {
     let body = body.to_string();
     let signature = webhook_signature(WEBHOOK_SECRET, server.now_s(), body.as_bytes());
     let request = request("POST", "/webhooks/payments/sandbox", "");
-    let request = request
-        .header("usher-signature", signature)
-        .body(Body::from(body));
+    let request = request.header("usher-signature", signature).body(Body::from(body));
     server.send(request.expect("a request")).await
 }
 
@@ -62,21 +60,16 @@ impl<'a> Paid<'a> {
     pub async fn new(server: &'a TestServer, types: &[&str]) -> Self {
         let event = server
             .event(|event| {
-                event["ticket_types"] =
-                    json!([{"name": "Full"}, {"name": "Half"}, {"name": "Child"}]);
+                event["ticket_types"] = json!([{"name": "Full"}, {"name": "Half"}, {"name": "Child"}]);
                 for section in event["sections"].as_array_mut().expect("sections") {
                     section["type_prices"] = json!([4500, 0]);
                 }
             })
             .await;
         let ann = server.token("ann", "buyer").await;
-        let want =
-            json!({"event_id": event, "best_available": {"count": types.len(), "sections": ["A"]}});
+        let want = json!({"event_id": event, "best_available": {"count": types.len(), "sections": ["A"]}});
         let order = server.post("/api/v1/seats/reserve", &ann, want).await;
-        let id = order.expect(201)["order_id"]
-            .as_str()
-            .expect("an id")
-            .to_owned();
+        let id = order.expect(201)["order_id"].as_str().expect("an id").to_owned();
         let path = format!("/api/v1/orders/{id}");
         let body = json!({ "types": types });
         let priced = server
@@ -84,10 +77,7 @@ impl<'a> Paid<'a> {
             .await
             .expect(200);
         let body = json!({"payment_method": "pm_ok", "price": priced["price"]});
-        let paid = server
-            .post(&format!("{path}/pay"), &ann, body)
-            .await
-            .expect(200);
+        let paid = server.post(&format!("{path}/pay"), &ann, body).await.expect(200);
         Self {
             server,
             organizer: server.token("olga", "organizer").await,
@@ -142,11 +132,7 @@ impl<'a> Paid<'a> {
     /// The provider reports how much of the payment was returned so far.
     pub async fn report(&self, returned: u64) -> Answer {
         let key = self.key();
-        let state = if returned == self.price {
-            "refunded"
-        } else {
-            "captured"
-        };
+        let state = if returned == self.price { "refunded" } else { "captured" };
         let body = json!({"type": state, "order": self.id, "key": "a person", "payment_key": key,
             "reference": "pay", "amount": self.price, "currency": "EUR", "refunded": returned});
         self.webhook(&body).await
@@ -162,10 +148,7 @@ impl<'a> Paid<'a> {
     }
 
     pub async fn valid_tickets(&self) -> usize {
-        self.shown().await["ticket_ids"]
-            .as_array()
-            .expect("tickets")
-            .len()
+        self.shown().await["ticket_ids"].as_array().expect("tickets").len()
     }
 
     pub async fn refunds(&self) -> Value {
@@ -221,10 +204,7 @@ async fn tickets_become_void_when_the_rest_is_returned_in_the_dashboard() {
     assert_eq!(paid.alarms().await, 0);
     let want = json!({"event_id": paid.event, "seat_ids": ["A-1-2"]});
     let ben = server.token("ben", "buyer").await;
-    server
-        .post("/api/v1/seats/reserve", &ben, want)
-        .await
-        .expect(201);
+    server.post("/api/v1/seats/reserve", &ben, want).await.expect(201);
 }
 
 #[tokio::test]
@@ -238,10 +218,7 @@ async fn a_part_that_fits_no_ticket_raises_one_alarm_and_is_not_returned_twice()
     // What was returned counts for the ticket that is refunded next.
     paid.refund_ticket(0).await;
     paid.until(|_| paid.has_refund_calls()).await;
-    assert_eq!(
-        server.gateway.refund_calls.lock().expect("no panics")[0].1,
-        7_000
-    );
+    assert_eq!(server.gateway.refund_calls.lock().expect("no panics")[0].1, 7_000);
     assert_eq!(paid.report(9_000).await.status, 200);
     assert_eq!((paid.valid_tickets().await, paid.alarms().await), (1, 1));
 }
@@ -290,10 +267,7 @@ async fn a_failed_refund_is_shown_tried_again_with_another_key_and_can_be_settle
         assert_eq!(settle().await.expect(202)["status"], "paid");
     }
     let settled = paid.refunds().await;
-    assert_eq!(
-        (&settled["failed"], &settled["failures"]),
-        (&json!(0), &json!([]))
-    );
+    assert_eq!((&settled["failed"], &settled["failures"]), (&json!(0), &json!([])));
     assert_eq!(paid.valid_tickets().await, 1);
 }
 
@@ -309,13 +283,8 @@ async fn a_refund_that_the_bank_sends_back_is_shown_as_failed() {
     );
     paid.refund(Value::Null).await.expect(202);
     let after = paid.until(|refunds| refunds["refunded"] == 1).await;
-    assert_eq!(
-        (&after["paid_by"], &after["paid_amount"]),
-        (&json!(0), &json!(0))
-    );
-    let key = server.gateway.refund_calls.lock().expect("no panics")[0]
-        .0
-        .clone();
+    assert_eq!((&after["paid_by"], &after["paid_amount"]), (&json!(0), &json!(0)));
+    let key = server.gateway.refund_calls.lock().expect("no panics")[0].0.clone();
     let failed = json!({"type": "refund_failed", "order": paid.id, "key": key, "reference": "pay",
         "reason": "lost_or_stolen_card"});
     // A node that was just added did not know the refund, and the report was lost.
@@ -383,15 +352,11 @@ async fn a_bounce_voids_the_tickets_and_is_a_failed_payment() {
 /// Only the first of the two refunds leaves a debt: in the second case the provider has never had the money.
 #[tokio::test]
 async fn a_refund_that_can_never_succeed_is_not_tried_again() {
-    for (reason, field) in [
-        ("insufficient_funds", "owed"),
-        ("payment_bounced", "failed"),
-    ] {
+    for (reason, field) in [("insufficient_funds", "owed"), ("payment_bounced", "failed")] {
         let server = TestServer::start().await;
         let paid = Paid::new(&server, &["Full"]).await;
         let reason = reason.to_owned();
-        *server.gateway.refunds.lock().expect("no panics") =
-            vec![GatewayAnswer::Refused { reason }];
+        *server.gateway.refunds.lock().expect("no panics") = vec![GatewayAnswer::Refused { reason }];
         paid.refund(Value::Null).await.expect(202);
         paid.until(|refunds| refunds["owed"] == 1 || refunds["refunded"] == 1)
             .await;
@@ -424,10 +389,7 @@ async fn nothing_is_charged_if_the_order_has_another_price_than_the_buyer_saw() 
         server.post(&pay, &ann, body)
     };
     let right = json!({"amount": 14_000, "currency": "EUR"});
-    for wrong in [
-        json!({"amount": 9_000}),
-        json!({"amount": 14_000, "currency": "CHF"}),
-    ] {
+    for wrong in [json!({"amount": 9_000}), json!({"amount": 14_000, "currency": "CHF"})] {
         // The seats of two shards are recorded as held a moment after the reservation was answered.
         let mut refused = paying(wrong.clone()).await;
         while refused.error() == "ORDER_NOT_HELD_YET" {
@@ -438,10 +400,7 @@ async fn nothing_is_charged_if_the_order_has_another_price_than_the_buyer_saw() 
     }
     assert_eq!(paying(right).await.expect(200)["status"], "paid");
     // Whoever repeats the request gets the outcome.
-    assert_eq!(
-        paying(json!({"amount": 1})).await.expect(200)["status"],
-        "paid"
-    );
+    assert_eq!(paying(json!({"amount": 1})).await.expect(200)["status"], "paid");
 }
 
 /// Ann sells a ticket on, and has closed her card when somebody buys it.
@@ -459,10 +418,7 @@ async fn a_seller_whose_card_is_gone_hears_that_the_money_is_still_hers() {
     );
     let (order, tickets) = server.buy(&event, &ann, ["A-1-2", "A-1-3"]).await;
     let resale = json!({"ticket_ids": [tickets[0]], "refund": {"amount": 5_000}});
-    assert_eq!(
-        server.post("/api/v1/resales", &ann, resale).await.status,
-        204
-    );
+    assert_eq!(server.post("/api/v1/resales", &ann, resale).await.status, 204);
     let reason = "expired_or_canceled_card".to_owned();
     *server.gateway.refunds.lock().expect("no panics") = vec![GatewayAnswer::Refused { reason }];
     let (_, his) = server.buy(&event, &ben, ["A-1-2"]).await;
@@ -471,10 +427,7 @@ async fn a_seller_whose_card_is_gone_hears_that_the_money_is_still_hers() {
     }
     assert_eq!(ticket(&server, &his[0], &ben).await["status"], "valid");
     let mail = mail_to(&server, "ann@example.org", "has not arrived").await;
-    assert!(
-        mail.contains("refund of €50") && mail.contains("still yours"),
-        "{mail}"
-    );
+    assert!(mail.contains("refund of €50") && mail.contains("still yours"), "{mail}");
     let olga = server.token("olga", "organizer").await;
     let settled = json!({"paid_otherwise": true});
     server
@@ -506,7 +459,8 @@ async fn a_reported_refund_of_an_unknown_payment_leaves_the_order_paid() {
     let server = TestServer::start().await;
     let paid = Paid::new(&server, &["Full"]).await;
     for attempt in [2, 40, 99, 200] {
-        let body = json!({"type": "refunded", "order": paid.id, "key": "test", "attempt": attempt, "reference": "other"});
+        let body =
+            json!({"type": "refunded", "order": paid.id, "key": "test", "attempt": attempt, "reference": "other"});
         assert_eq!(paid.webhook(&body).await.status, 200);
         assert_eq!(paid.shown().await["status"], "paid", "attempt {attempt}");
     }
@@ -556,9 +510,7 @@ async fn a_lost_refund_that_fails_is_owed_with_its_own_amount() {
             fail_refund(&server, &paid.id, &paid.key(), amount).await;
         } else {
             let key = &server.gateway.refunds_of(&paid.id)[0].key;
-            server
-                .gateway
-                .fail_refund(&paid.id, key, "expired_or_canceled_card");
+            server.gateway.fail_refund(&paid.id, key, "expired_or_canceled_card");
             *server.gateway.lists_at.lock().expect("no panics") = Some(ledger::Timestamp(0));
             let reconciled = reconcile(&server.context, &mut ReportWait::default()).await;
             reconciled.expect("the lists can be read");

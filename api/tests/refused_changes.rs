@@ -9,22 +9,13 @@ const OFFERS: &str = "/api/v1/ticket-offers";
 const ACCEPT: &str = "/api/v1/ticket-offers/accept";
 
 /// Sends a request that must be refused with this status and code, and compares the whole state before and after it.
-async fn refused(
-    server: &TestServer,
-    (path, token): (&str, &str),
-    body: Value,
-    status: u16,
-    error: &str,
-) -> Value {
+async fn refused(server: &TestServer, (path, token): (&str, &str), body: Value, status: u16, error: &str) -> Value {
     // Mails about earlier requests are recorded in the background.
     tokio::time::sleep(std::time::Duration::from_millis(50)).await;
     server.backend.freeze();
     let mut before = server.backend.copy();
     let problem = server.post(path, token, body).await.refused(status, error);
-    assert!(
-        server.backend.unchanged_since(&mut before),
-        "{path}: {problem}"
-    );
+    assert!(server.backend.unchanged_since(&mut before), "{path}: {problem}");
     problem
 }
 
@@ -51,25 +42,12 @@ async fn three_tickets_stay_with_their_holder_if_the_friend_may_have_only_two_mo
     server.buy(&event, &ben, ["B-1-1", "B-1-2"]).await;
     let (_, tickets) = server.buy(&event, &ann, ["A-2-1", "A-2-2", "A-2-3"]).await;
     offer(&server, &ann, &tickets).await;
-    let problem = refused(
-        &server,
-        (ACCEPT, &ben),
-        accepting(&tickets),
-        403,
-        "ALLOWANCE_EXCEEDED",
-    )
-    .await;
+    let problem = refused(&server, (ACCEPT, &ben), accepting(&tickets), 403, "ALLOWANCE_EXCEEDED").await;
     assert_eq!(problem["left"], 2);
     let unknown = json!({ "ticket_ids": [tickets[0], "no such ticket"] });
     let withdraw = format!("{OFFERS}/withdraw");
     refused(&server, (&withdraw, &ann), unknown, 404, "TICKET_UNKNOWN").await;
-    assert_eq!(
-        server
-            .post(ACCEPT, &ben, accepting(&tickets[..2]))
-            .await
-            .status,
-        204
-    );
+    assert_eq!(server.post(ACCEPT, &ben, accepting(&tickets[..2])).await.status, 204);
     assert_eq!(ticket(&server, &tickets[1], &ben).await["status"], "valid");
     assert_eq!(ticket(&server, &tickets[2], &ann).await["status"], "valid");
 }
@@ -86,23 +64,13 @@ async fn each_accepted_ticket_needs_the_answers_of_its_own_event(placement: Plac
         tickets.extend(bought);
     }
     let olga = server.token("olga", "organizer").await;
-    let consent =
-        json!({"about": {"questions": [{"kind": "consent", "text": "I am 18 or older"}]}});
+    let consent = json!({"about": {"questions": [{"kind": "consent", "text": "I am 18 or older"}]}});
     let path = format!("/api/v1/events/{}", events[1]);
     server.patch(&path, &olga, consent).await.expect(200);
     let ben = server.sign_in("ben@example.org").await;
-    let problem = refused(
-        &server,
-        (ACCEPT, &ben),
-        accepting(&tickets),
-        422,
-        "ANSWERS_MISSING",
-    )
-    .await;
+    let problem = refused(&server, (ACCEPT, &ben), accepting(&tickets), 422, "ANSWERS_MISSING").await;
     let field = problem["field"].as_str().expect("a field");
-    let question = field
-        .strip_prefix("tickets[1].answers.")
-        .expect("the second ticket");
+    let question = field.strip_prefix("tickets[1].answers.").expect("the second ticket");
     let mut request = accepting(&tickets);
     request["tickets"][1]["answers"] = json!({ question: "yes" });
     assert_eq!(server.post(ACCEPT, &ben, request).await.status, 204);
@@ -118,22 +86,8 @@ async fn a_refused_move_or_refund_is_not_in_the_history_of_the_order(placement: 
     let olga = server.token("olga", "organizer").await;
     let path = format!("{}/move", order.replace("/orders/", "/organizer/orders/"));
     let to = |ticket: &str, seat| json!({"tickets": [{"ticket_id": ticket, "seat_id": seat}]});
-    refused(
-        &server,
-        (&path, &olga),
-        to(&others[0], "B-1-1"),
-        404,
-        "TICKET_UNKNOWN",
-    )
-    .await;
-    refused(
-        &server,
-        (&path, &olga),
-        to(&tickets[0], "A-2-2"),
-        409,
-        "SEAT_TAKEN",
-    )
-    .await;
+    refused(&server, (&path, &olga), to(&others[0], "B-1-1"), 404, "TICKET_UNKNOWN").await;
+    refused(&server, (&path, &olga), to(&tickets[0], "A-2-2"), 409, "SEAT_TAKEN").await;
     let refund = (format!("{order}/refund"), json!({ "ticket_ids": others }));
     refused(&server, (&refund.0, &olga), refund.1, 404, "TICKET_UNKNOWN").await;
 }
@@ -148,16 +102,10 @@ async fn no_ticket_is_taken_off_sale_if_one_of_them_is_being_bought(placement: P
     let ann = server.sign_in("ann@example.org").await;
     let (_, tickets) = server.buy(&event, &ann, ["A-2-1", "A-2-2"]).await;
     let resale = json!({"ticket_ids": tickets, "refund": {"amount": 10_000}});
-    assert_eq!(
-        server.post("/api/v1/resales", &ann, resale).await.status,
-        204
-    );
+    assert_eq!(server.post("/api/v1/resales", &ann, resale).await.status, 204);
     let ben = server.sign_in("ben@example.org").await;
     let want = json!({"event_id": event, "seat_ids": ["A-2-2"]});
-    server
-        .post("/api/v1/seats/reserve", &ben, want)
-        .await
-        .expect(201);
+    server.post("/api/v1/seats/reserve", &ben, want).await.expect(201);
     let both = json!({ "ticket_ids": tickets });
     refused(
         &server,
@@ -171,9 +119,7 @@ async fn no_ticket_is_taken_off_sale_if_one_of_them_is_being_bought(placement: P
 
 in_both_placements!(sixteen_tickets_that_were_upgraded_one_by_one_are_resold_in_one_order);
 /// Each refund of these tickets needs two of the order's payment numbers. When they ran out, every replica stopped.
-async fn sixteen_tickets_that_were_upgraded_one_by_one_are_resold_in_one_order(
-    placement: Placement,
-) {
+async fn sixteen_tickets_that_were_upgraded_one_by_one_are_resold_in_one_order(placement: Placement) {
     let server = placement.server().await;
     let event = event(&server, |event| {
         (event["max_per_order"], event["max_per_buyer"]) = (json!(16), json!(16));
@@ -184,11 +130,7 @@ async fn sixteen_tickets_that_were_upgraded_one_by_one_are_resold_in_one_order(
         ]);
     })
     .await;
-    let row = |section: &str| {
-        (1..=16)
-            .map(|seat| format!("{section}-1-{seat}"))
-            .collect::<Vec<_>>()
-    };
+    let row = |section: &str| (1..=16).map(|seat| format!("{section}-1-{seat}")).collect::<Vec<_>>();
     let (better, cheaper) = (row("A"), row("B"));
     let ann = server.sign_in("ann@example.org").await;
     let cheaper: Vec<&str> = cheaper.iter().map(String::as_str).collect();
@@ -203,10 +145,7 @@ async fn sixteen_tickets_that_were_upgraded_one_by_one_are_resold_in_one_order(
     }
     let tickets = server.get(&order, &ann).await.expect(200)["ticket_ids"].clone();
     let resale = json!({"ticket_ids": tickets, "refund": {"amount": 16 * 5_310}});
-    assert_eq!(
-        server.post("/api/v1/resales", &ann, resale).await.status,
-        204
-    );
+    assert_eq!(server.post("/api/v1/resales", &ann, resale).await.status, 204);
     let ben = server.sign_in("ben@example.org").await;
     let better: Vec<&str> = better.iter().map(String::as_str).collect();
     assert_eq!(server.buy(&event, &ben, &better).await.1.len(), 16);
@@ -231,18 +170,8 @@ async fn a_refused_return_or_split_leaves_the_ticket_on_sale(placement: Placemen
     let ann = server.sign_in("ann@example.org").await;
     let (order, tickets) = server.buy(&event, &ann, ["A-2-1"]).await;
     let at = |amount| json!({"ticket_ids": tickets, "refund": {"amount": amount}});
-    assert_eq!(
-        server.post("/api/v1/resales", &ann, at(5_000)).await.status,
-        204
-    );
-    refused(
-        &server,
-        ("/api/v1/returns", &ann),
-        at(4_000),
-        409,
-        "PRICE_CHANGED",
-    )
-    .await;
+    assert_eq!(server.post("/api/v1/resales", &ann, at(5_000)).await.status, 204);
+    refused(&server, ("/api/v1/returns", &ann), at(4_000), 409, "PRICE_CHANGED").await;
     let olga = server.token("olga", "organizer").await;
     let path = format!("{}/split", order.replace("/orders/", "/organizer/orders/"));
     let split = json!({"ticket_ids": tickets, "email": "ben@example.org", "name": "Ben"});
@@ -264,9 +193,7 @@ async fn a_companion_has_no_ticket_alone(placement: Placement) {
     let order = server.reserve(&event, &ann, ["A-1-1", "A-1-2"]).await;
     let types = async |first: &str| {
         let types = json!({"types": [first, "Companion"]});
-        server
-            .post(&format!("{order}/ticket-types"), &ann, types)
-            .await
+        server.post(&format!("{order}/ticket-types"), &ann, types).await
     };
     assert_eq!(types("Companion").await.json()["field"], "types");
     types("Full").await.expect(200);

@@ -54,16 +54,10 @@ async fn kept_seats_have_one_reminder_on_the_day_before(placement: Placement) {
     let [(to, subject, text)] = &texts[..] else {
         panic!("one mail: {texts:?}");
     };
-    assert_eq!(
-        [&**to, &**subject],
-        ["ann@example.org", "Zahlungserinnerung: Gala"]
-    );
+    assert_eq!([&**to, &**subject], ["ann@example.org", "Zahlungserinnerung: Gala"]);
     let mailbox = server.get("/dev/mails", "").await.expect(200);
     assert!(mailbox.to_string().contains("Zahlungserinnerung: Gala"));
-    assert!(
-        text.contains("A, Reihe 1, Platz 2. Preis: 50\u{a0}€"),
-        "{text}"
-    );
+    assert!(text.contains("A, Reihe 1, Platz 2. Preis: 50\u{a0}€"), "{text}");
 
     let finished = reminders.iter().map(|reminder| (*reminder, true)).collect();
     source.record(finished).await.expect("recorded");
@@ -83,10 +77,7 @@ async fn a_reservation_that_costs_nothing_gets_no_request_to_pay() {
         panic!("{} mails", mails.len());
     };
     let text = format!("{}\n{}", mail.subject, mail.text);
-    assert!(
-        text.starts_with("Ihre Reservierung läuft bald ab"),
-        "{text}"
-    );
+    assert!(text.starts_with("Ihre Reservierung läuft bald ab"), "{text}");
     assert!(text.contains("Ihre Tickets sind kostenlos."), "{text}");
     assert!(!text.to_lowercase().contains("zahl"), "{text}");
 }

@@ -88,14 +88,8 @@ async fn the_switch_sets_its_settings_and_refuses_what_contradicts_them() {
             json!({"after_sale": {"pass_on": true, "resale": {"kept": 0}}}),
             "after_sale.pass_on",
         ),
-        (
-            json!({"after_sale": {"pass_on": false}}),
-            "after_sale.resale",
-        ),
-        (
-            json!({"questions": [{"kind": "name", "optional": true}]}),
-            "questions",
-        ),
+        (json!({"after_sale": {"pass_on": false}}), "after_sale.resale"),
+        (json!({"questions": [{"kind": "name", "optional": true}]}), "questions"),
         (json!({"questions": Vec::from_iter(texts)}), "questions"),
     ];
     let refuses = async |request: Value, field: &str| {
@@ -116,7 +110,8 @@ async fn the_switch_sets_its_settings_and_refuses_what_contradicts_them() {
     };
     let on = switch(true).await;
     assert_eq!(on["resale_protection"], true);
-    let rules = |pass_on: bool| json!({"pass_on": pass_on, "returns": {"kept": 1000}, "resale": {"kept": 0}, "ends_at": null});
+    let rules =
+        |pass_on: bool| json!({"pass_on": pass_on, "returns": {"kept": 1000}, "resale": {"kept": 0}, "ends_at": null});
     assert_eq!(on["after_sale"], rules(false));
     assert_eq!(on["questions"][0]["id"], before["questions"][0]["id"]);
     assert_ne!(on["questions"][0]["optional"], true);
@@ -215,15 +210,8 @@ async fn the_choice_of_a_bank_transfer_locks_the_names() {
     let event = offering(&server, 10, protect).await;
     let ann = server.sign_in("ann@example.org").await;
     let order = server.reserve(&event, &ann, ["A-2-1"]).await;
-    let (name, path) = (
-        question(&server, &event, 0).await,
-        format!("{order}/answers"),
-    );
-    let rename = async |to: &str| {
-        server
-            .patch(&path, &ann, json!({"tickets": [{&name: to}]}))
-            .await
-    };
+    let (name, path) = (question(&server, &event, 0).await, format!("{order}/answers"));
+    let rename = async |to: &str| server.patch(&path, &ann, json!({"tickets": [{&name: to}]})).await;
     rename("Ann Ost").await.expect(200);
     choose(&server, &order, &ann).await.expect(200);
     rename("Zoe Buyer").await.refused(409, "NAME_LOCKED");
@@ -244,10 +232,7 @@ async fn the_box_office_exchanges_a_withheld_ticket_with_its_name() {
     let olga = server.token("olga", "organizer").await;
     let new = server.post(&path, &olga, request).await.expect(200)["order_id"].take();
     let new = format!("/api/v1/orders/{}", new.as_str().expect("an id"));
-    let answers = server
-        .get(&format!("{new}/answers"), &ann)
-        .await
-        .expect(200);
+    let answers = server.get(&format!("{new}/answers"), &ann).await.expect(200);
     assert_eq!(answers["tickets"][0]["name"], "Ann Ost");
     assert_eq!(answers["names_locked"], true);
     let pdf = server.get(&format!("{new}/tickets.pdf"), &ann).await;
@@ -338,10 +323,7 @@ async fn an_erasure_takes_no_name_off_a_valid_ticket() {
     let ann = server.sign_in("ann@example.org").await;
     let (order, _) = buy(&server, &event, &ann, "A-1-2").await;
     let erased = server.delete("/api/v1/me", &ann).await;
-    assert_eq!(
-        erased.refused(409, "NAME_IN_USE")["order_id"],
-        order_id(&order)
-    );
+    assert_eq!(erased.refused(409, "NAME_IN_USE")["order_id"], order_id(&order));
     server.backend.advance(72 * HOUR_MS);
     let ann = server.sign_in("ann@example.org").await;
     server.delete("/api/v1/me", &ann).await.expect(204);

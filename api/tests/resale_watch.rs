@@ -44,8 +44,7 @@ async fn add_team(server: &TestServer) {
 async fn event(server: &TestServer, seats: u32) -> String {
     let change = |event: &mut Value| {
         (event["max_per_order"], event["max_per_buyer"]) = (json!(4), json!(4));
-        event["sections"] =
-            json!([{"name": "A", "rows": seats / 4, "seats_per_row": 4, "price": 5000}]);
+        event["sections"] = json!([{"name": "A", "rows": seats / 4, "seats_per_row": 4, "price": 5000}]);
     };
     server.event(change).await
 }
@@ -58,13 +57,7 @@ fn address(number: usize, domain: &str) -> String {
 }
 
 /// Each of at most 23 accounts pays with a card of its own. Returns their orders.
-async fn buy(
-    server: &TestServer,
-    event: &str,
-    domain: &str,
-    accounts: usize,
-    seats: u8,
-) -> Vec<String> {
+async fn buy(server: &TestServer, event: &str, domain: &str, accounts: usize, seats: u8) -> Vec<String> {
     let mut orders = Vec::new();
     for number in 0..accounts {
         // A sign-in reads the mailbox, which renders the tickets of all earlier orders.
@@ -84,13 +77,7 @@ async fn pass(server: &TestServer, leader: &mut ResaleWatcher, after_ms: u64) {
 }
 
 /// The alerts of a kind in the list `field` of an answer.
-async fn listed(
-    server: &TestServer,
-    token: &str,
-    path: &str,
-    field: &str,
-    kind: &str,
-) -> Vec<Value> {
+async fn listed(server: &TestServer, token: &str, path: &str, field: &str, kind: &str) -> Vec<Value> {
     // Live figures are cached for up to a second.
     server.backend.advance(1_001);
     let answer = server.get(path, token).await.expect(200);
@@ -151,10 +138,7 @@ async fn ring_raises_an_alert_and_one_email_until_the_organizer_has_decided() {
     pass(&server, &mut leader, 2_000).await;
     pass(&server, &mut leader, 2_000).await;
     let read = server.backend.records_read.load(Ordering::Relaxed) - before;
-    assert!(
-        read <= 2 * ring.len() as u64,
-        "no review, but {read} records"
-    );
+    assert!(read <= 2 * ring.len() as u64, "no review, but {read} records");
 
     let mut leader = ResaleWatcher::default();
     pass(&server, &mut leader, 0).await;
@@ -163,13 +147,7 @@ async fn ring_raises_an_alert_and_one_email_until_the_organizer_has_decided() {
     pass(&server, &mut leader, 0).await;
     assert_eq!(alert(&server, &event, REVIEW).await, Some(12));
     let refund = format!("/api/v1/orders/{}/refund", ring[13]);
-    assert!(
-        server
-            .post(&refund, &olga, json!({}))
-            .await
-            .status
-            .is_success()
-    );
+    assert!(server.post(&refund, &olga, json!({})).await.status.is_success());
     pass(&server, &mut leader, 0).await;
     assert_eq!(alert(&server, &event, REVIEW).await, None);
     for order in &ring[14..] {
@@ -187,10 +165,7 @@ async fn ring_raises_an_alert_and_one_email_until_the_organizer_has_decided() {
         panic!("one email: {sent:?}");
     };
     let link = format!("https://shop.example/organizer/events/{event}/review");
-    assert!(
-        text.contains(&link) && text.contains("orders: 64,"),
-        "{text}"
-    );
+    assert!(text.contains(&link) && text.contains("orders: 64,"), "{text}");
 }
 
 #[tokio::test]

@@ -95,9 +95,7 @@ async fn a_resale_ticket_is_for_sale_until_the_new_day(placement: Placement) {
     let held = server.post("/api/v1/seats/reserve", &ben, want).await;
     held.expect(201);
     let olga = server.token("olga", "organizer").await;
-    let live = server
-        .get(&format!("/api/v1/events/{event}/live"), &olga)
-        .await;
+    let live = server.get(&format!("/api/v1/events/{event}/live"), &olga).await;
     let counts = live.expect(200)["counts"].take();
     let taken = ["sold", "held"].map(|it| counts[it].as_u64());
     assert_eq!(taken, [Some(2), Some(0)], "listed tickets are still sold");
@@ -122,12 +120,7 @@ async fn a_repair_that_has_lost_a_postponement_moves_the_listings_again() {
     let listed = server.post("/api/v1/resales", &ann, listing).await;
     listed.expect(204);
     let copies = server.backend.copy().0;
-    change(
-        &server,
-        &event,
-        json!({"starts_at": "2031-03-05T18:30:00Z"}),
-    )
-    .await;
+    change(&server, &event, json!({"starts_at": "2031-03-05T18:30:00Z"})).await;
 
     server.backend.close_copies_for_repair(&copies);
     let bank = back_office::bank_statements::Comparison(server.context.clone());

@@ -86,10 +86,7 @@ impl Office {
 
     /// Lets the order expire, and the ledger forget it as a closed order.
     async fn let_expire(&self, order: &Value) {
-        let (backend, path) = (
-            &self.server.backend,
-            format!("/api/v1/orders/{}", id(order)),
-        );
+        let (backend, path) = (&self.server.backend, format!("/api/v1/orders/{}", id(order)));
         backend.advance(2 * DAY_MS);
         becomes(&self.server, &path, &self.clerk().await, "expired").await;
         backend.advance(DAY_MS);
@@ -177,11 +174,7 @@ async fn no_reservation_outlasts_its_event(placement: Placement) {
     let short = office.reserve(&far, "8b", ["A-2-1", "A-2-2"], 2).await;
     let (path, clerk) = (format!("/api/v1/events/{far}"), office.clerk().await);
     let earlier = json!({"about": office.until_day(6)});
-    office
-        .server
-        .patch(&path, &clerk, earlier)
-        .await
-        .expect(200);
+    office.server.patch(&path, &clerk, earlier).await.expect(200);
     assert_eq!(office.show(&long).await["until"], office.day(6));
     assert_eq!(office.show(&short).await["until"], office.day(2));
 

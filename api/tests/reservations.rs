@@ -52,17 +52,11 @@ fn id(order: &Value) -> &str {
 impl Office {
     async fn open(server: TestServer) -> Self {
         let (olga, event) = (server.token("olga", "organizer").await, date(&server).await);
-        Self {
-            server,
-            olga,
-            event,
-        }
+        Self { server, olga, event }
     }
 
     fn in_days(&self, days: u64) -> String {
-        catalogue::text::time(ledger::Timestamp(
-            (self.server.now_s() + days * DAY_S) * 1_000,
-        ))
+        catalogue::text::time(ledger::Timestamp((self.server.now_s() + days * DAY_S) * 1_000))
     }
 
     /// Sends a request twice with one key.
@@ -75,12 +69,8 @@ impl Office {
 
     async fn reserve_class(&self) -> Value {
         let request = json!({"name": "Class 7b", "email": TEACHER, "tickets": class(26), "sections": ["A"], "until": self.in_days(20), "send_email": true});
-        self.twice(
-            &format!("/api/v1/events/{}/reservations", self.event),
-            request,
-            201,
-        )
-        .await
+        self.twice(&format!("/api/v1/events/{}/reservations", self.event), request, 201)
+            .await
     }
 
     async fn change(&self, order: &Value, request: Value) -> Value {
@@ -90,11 +80,7 @@ impl Office {
 
     async fn post(&self, order: &Value, route: &str, request: Value) -> Answer {
         self.server
-            .post(
-                &format!("{ORDERS}/{}/{route}", id(order)),
-                &self.olga,
-                request,
-            )
+            .post(&format!("{ORDERS}/{}/{route}", id(order)), &self.olga, request)
             .await
     }
 
@@ -137,13 +123,7 @@ async fn a_class_changes_and_keeps_its_number_names_and_notes(placement: Placeme
     let mut names = vec![Value::Null; 28];
     names[27] = json!("Teacher");
     let path = format!("{ORDERS}/{}/names", id(&first));
-    assert_eq!(
-        server
-            .patch(&path, olga, json!({"names": names}))
-            .await
-            .status,
-        204
-    );
+    assert_eq!(server.patch(&path, olga, json!({"names": names})).await.status, 204);
 
     // `B` and `Floor` have 30 places, so the class needs its own ones to grow there.
     let (mut order, other) = (first.clone(), date(server).await);
@@ -161,10 +141,7 @@ async fn a_class_changes_and_keeps_its_number_names_and_notes(placement: Placeme
     ];
     for (request, seats, amount) in changes {
         order = office.change(&order, request).await;
-        assert_eq!(
-            (&order["seats"], &order["price"]["amount"]),
-            (&seats, &json!(amount))
-        );
+        assert_eq!((&order["seats"], &order["price"]["amount"]), (&seats, &json!(amount)));
     }
     for field in ["number", "name", "email", "until"] {
         assert_eq!(order[field], first[field]);
@@ -182,14 +159,9 @@ async fn a_class_changes_and_keeps_its_number_names_and_notes(placement: Placeme
     assert_eq!(office.list(&office.event).await, json!([]));
     assert_eq!(office.list(&other).await, json!([order]));
 
-    let stale = office
-        .post(&first, "reservation", json!({"tickets": class(1)}))
-        .await;
+    let stale = office.post(&first, "reservation", json!({"tickets": class(1)})).await;
     assert_eq!(stale.error(), "ORDER_OVER");
-    office
-        .post(&order, "pay", json!({"method": "free"}))
-        .await
-        .expect(200);
+    office.post(&order, "pay", json!({"method": "free"})).await.expect(200);
     let paid = office.read(format!("orders/{}", id(&order))).await;
     assert_eq!(paid["price"]["amount"], 0);
     let late = office
@@ -228,20 +200,12 @@ async fn a_refused_change_leaves_the_reservation_as_it_is(placement: Placement) 
     }
     assert_eq!(office.list(&other).await, json!([]));
     let voucher = format!("/api/v1/orders/{}/voucher", id(&order));
-    let removed = server
-        .post(&voucher, &office.olga, json!({"code": null}))
-        .await;
+    let removed = server.post(&voucher, &office.olga, json!({"code": null})).await;
     removed.refused(409, "VOUCHER_NOT_FOR_SEATS");
     let stranger = server.token("stranger", "organizer").await;
     let path = format!("{ORDERS}/{}/reservation", id(&order));
-    server
-        .get(&path, &stranger)
-        .await
-        .refused(404, "ORDER_UNKNOWN");
-    let paid = office
-        .post(&order, "pay", json!({"method": "cash"}))
-        .await
-        .expect(200);
+    server.get(&path, &stranger).await.refused(404, "ORDER_UNKNOWN");
+    let paid = office.post(&order, "pay", json!({"method": "cash"})).await.expect(200);
     assert_eq!(paid["ticket_ids"].as_array().map(Vec::len), Some(28));
 }
 
@@ -251,21 +215,12 @@ async fn an_extended_class_pays_its_invoice_weeks_later(placement: Placement) {
     let (server, order) = (&office.server, office.reserve_class().await);
     let address = school();
     let request = json!({"address": address, "send_email": true});
-    let refused = office
-        .post(&order, "pro-forma-invoices", request.clone())
-        .await;
+    let refused = office.post(&order, "pro-forma-invoices", request.clone()).await;
     assert_eq!(refused.expect(422)["field"], "bank_details");
     let house = json!({"revision": 0, "face": {"bank_details": "Account 123"}});
-    server
-        .patch("/api/v1/house", &office.olga, house)
-        .await
-        .expect(200);
+    server.patch("/api/v1/house", &office.olga, house).await.expect(200);
     let issued = office
-        .twice(
-            &format!("{ORDERS}/{}/pro-forma-invoices", id(&order)),
-            request,
-            201,
-        )
+        .twice(&format!("{ORDERS}/{}/pro-forma-invoices", id(&order)), request, 201)
         .await;
     let number = issued["invoices"][0]["number"].as_str().expect("a number");
     let file = format!("reservation.pdf?invoice={number}");
@@ -274,20 +229,14 @@ async fn an_extended_class_pays_its_invoice_weeks_later(placement: Placement) {
     let mails = server.get("/dev/mails", "").await.expect(200);
     let mails = mails["mails"].as_array().expect("a list");
     assert_eq!(mails.iter().filter(|it| it["to"] == TEACHER).count(), 2);
-    assert!(
-        mails
-            .iter()
-            .any(|it| it["files"] == json!([format!("{number}.pdf")]))
-    );
+    assert!(mails.iter().any(|it| it["files"] == json!([format!("{number}.pdf")])));
 
     let moved = office.change(&order, json!({"sections": ["B"]})).await;
     assert_eq!(
         [&issued, &moved].map(|it| it["invoices"][0]["current"] == true),
         [true, false]
     );
-    let order = office
-        .change(&moved, json!({"until": office.in_days(40)}))
-        .await;
+    let order = office.change(&moved, json!({"until": office.in_days(40)})).await;
     assert_eq!(id(&order), id(&moved));
     server.backend.advance(30 * DAY_S * 1_000);
     let reminders = ReminderMails {
@@ -296,19 +245,13 @@ async fn an_extended_class_pays_its_invoice_weeks_later(placement: Placement) {
     let due = reminders.due(10, &|_| true).ids;
     assert_eq!(due.len(), 1, "that of the replaced order is deleted");
     for reminder in due {
-        assert!(matches!(
-            reminders.message(reminder).await,
-            Err(NoMessage::Never(_))
-        ));
+        assert!(matches!(reminders.message(reminder).await, Err(NoMessage::Never(_))));
     }
 
     let olga = server.token("olga", "organizer").await;
     let office = Office { olga, ..office };
     // An entry of the people's store deletes what has expired.
-    office
-        .post(&order, "notes", json!({"text": "Paid"}))
-        .await
-        .expect(201);
+    office.post(&order, "notes", json!({"text": "Paid"})).await.expect(201);
     let receipts = || office.read(format!("orders/{}/receipts", id(&order)));
     assert_eq!(receipts().await["receipts"], json!([]));
     office
@@ -320,10 +263,7 @@ async fn an_extended_class_pays_its_invoice_weeks_later(placement: Placement) {
         (&after["address"], &after["receipts"][0]["price"]),
         (&address, &order["price"])
     );
-    assert!(
-        office.get(&order, &file).await.bytes == pdf,
-        "the invoice has changed"
-    );
+    assert!(office.get(&order, &file).await.bytes == pdf, "the invoice has changed");
 }
 
 #[tokio::test]
@@ -336,19 +276,11 @@ async fn earlier_versions_of_a_reservation_do_not_stay_in_the_caps() {
             ledger::version::NEWEST,
         );
         let used = |name| caps.iter().find(|cap| cap.name == name).map(|cap| cap.used);
-        [
-            "customers",
-            "house_customers",
-            "reminders",
-            "house_reminders",
-        ]
-        .map(used)
+        ["customers", "house_customers", "reminders", "house_reminders"].map(used)
     };
     let mut order = office.reserve_class().await;
     for pupils in 20..24 {
-        order = office
-            .change(&order, json!({"tickets": class(pupils)}))
-            .await;
+        order = office.change(&order, json!({"tickets": class(pupils)})).await;
     }
     assert_eq!(used(), [Some(1); 4]);
     // The address gets an account, which the cancelled reservation must not reveal.
@@ -369,10 +301,7 @@ async fn a_paid_group_that_is_too_large_to_reseat_is_not_moved_in_part() {
     let order = office
         .change(&order, json!({"tickets": class(31), "seat_ids": seats}))
         .await;
-    let paid = office
-        .post(&order, "pay", json!({"method": "cash"}))
-        .await
-        .expect(200);
+    let paid = office.post(&order, "pay", json!({"method": "cash"})).await.expect(200);
     let tickets = paid["ticket_ids"].as_array().expect("a list").iter();
     let moves = tickets.zip(["A-4", "B-1", "B-2"].into_iter().flat_map(row));
     let moves: Vec<_> = moves
@@ -407,10 +336,7 @@ async fn replaces_ends_only_reservations_that_earlier_releases_could_make() {
 
     let invoiced = reserve(json!([{"count": 2}])).await;
     let invoice = json!({"address": school(), "bank_details": "Account 123"});
-    office
-        .post(&invoiced, "pro-forma-invoices", invoice)
-        .await
-        .expect(201);
+    office.post(&invoiced, "pro-forma-invoices", invoice).await.expect(201);
     let large = reserve(json!([{"count": 17}])).await;
     for order in [invoiced, large, reserve(class(1)).await] {
         in_shop(&order).await.refused(409, "ORDER_NOT_REPLACEABLE");
@@ -440,10 +366,7 @@ async fn a_class_learns_of_a_new_date_and_gets_documents_that_name_its_free_tick
     }
 
     let invoice = json!({"address": school(), "bank_details": "Account 123"});
-    office
-        .post(&order, "pro-forma-invoices", invoice)
-        .await
-        .expect(201);
+    office.post(&order, "pro-forma-invoices", invoice).await.expect(201);
     office
         .post(&order, "pay", json!({"method": "transfer"}))
         .await

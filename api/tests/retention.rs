@@ -53,12 +53,8 @@ async fn expired_accounts_are_erased_unless_they_have_tickets_or_credit() {
     let dora = server.sign_in("dora@example.org").await;
 
     let (order, tickets) = server.buy(&past, &ann, ["A-1-2"]).await;
-    let for_credit =
-        json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 4_500}});
-    server
-        .post("/api/v1/returns", &ann, for_credit)
-        .await
-        .expect(202);
+    let for_credit = json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 4_500}});
+    server.post("/api/v1/returns", &ann, for_credit).await.expect(202);
     becomes(&server, &order, &ann, "refunded").await;
     server.buy(&past, &ben, ["A-2-1"]).await;
     let (_, tickets) = server.buy(&future, &cleo, ["A-2-1"]).await;
@@ -66,9 +62,7 @@ async fn expired_accounts_are_erased_unless_they_have_tickets_or_credit() {
     let offered = server.post("/api/v1/ticket-offers", &cleo, offer).await;
     assert_eq!(offered.status, 204, "{offered:?}");
     let accept = json!({"tickets": [{"ticket_id": tickets[0]}]});
-    let accepted = server
-        .post("/api/v1/ticket-offers/accept", &dora, accept)
-        .await;
+    let accepted = server.post("/api/v1/ticket-offers/accept", &dora, accept).await;
     assert!(accepted.status.is_success(), "{accepted:?}");
     let clerk = server.token("olga", "organizer").await;
     for (name, event) in [("emil", &past), ("fay", &future)] {
@@ -82,10 +76,7 @@ async fn expired_accounts_are_erased_unless_they_have_tickets_or_credit() {
     let unset = erase_expired(&server.context, RetentionPeriods::default()).await;
     assert_eq!(unset, Erased::default());
     let erased = pass(&server).await;
-    assert_eq!(
-        (erased.inactive_accounts, erased.unclaimed_accounts),
-        (1, 1)
-    );
+    assert_eq!((erased.inactive_accounts, erased.unclaimed_accounts), (1, 1));
     let names = ["ann", "ben", "cleo", "dora", "emil", "fay"].into_iter();
     let stored: Vec<&str> = names.filter(|name| is_stored(&server, name)).collect();
     assert_eq!(stored, ["ann", "cleo", "dora", "fay"]);
@@ -96,10 +87,7 @@ async fn expired_accounts_are_erased_unless_they_have_tickets_or_credit() {
         panic!("one pass has erased something: {records:?}");
     };
     let about = "1 inactive accounts, 1 unclaimed accounts, 0 imported attendees";
-    assert_eq!(
-        (&record.entry.actor, &*record.entry.about),
-        (&Actor::Cluster, about)
-    );
+    assert_eq!((&record.entry.actor, &*record.entry.about), (&Actor::Cluster, about));
     let metrics = server.state.metrics.render();
     assert!(metrics.contains("usher_api_retention_erased_total{kind=\"inactive_account\"} 1\n"));
     assert!(metrics.contains("usher_api_retention_failures_total 0\n"));
@@ -107,10 +95,7 @@ async fn expired_accounts_are_erased_unless_they_have_tickets_or_credit() {
 
 /// An event with two imported tickets.
 async fn event_with_imports(server: &TestServer) -> String {
-    let event = event(server, |event| {
-        event["about"]["starts_at"] = json!(STARTS_AT)
-    })
-    .await;
+    let event = event(server, |event| event["about"]["starts_at"] = json!(STARTS_AT)).await;
     let list = "Ticketcode;Name;Block;Reihe;Platz;Status\n\
         TK-0047;Zoe Adams;Parkett;F;12;bezahlt\nTK-0048;Bo Young;Parkett;F;13;bezahlt\n";
     let path = format!("/api/v1/events/{event}/imported-tickets?accept_seats=true");

@@ -66,9 +66,7 @@ async fn an_organizer_allows_returns_until_a_later_time(placement: Placement) {
 }
 
 in_both_placements!(an_order_keeps_the_deadline_of_its_purchase_which_moves_with_the_event);
-async fn an_order_keeps_the_deadline_of_its_purchase_which_moves_with_the_event(
-    placement: Placement,
-) {
+async fn an_order_keeps_the_deadline_of_its_purchase_which_moves_with_the_event(placement: Placement) {
     for field in ["returns_end_at", "ends_at"] {
         let server = placement.server().await;
         let rules = |end: &str| json!({"returns": {"kept": 0}, field: end});

@@ -94,29 +94,16 @@ async fn accounts_with_one_card_are_listed_together_until_somebody_releases_them
         panic!("one group: {found:?}");
     };
     let listed = group["orders"].as_array().expect("a list").iter();
-    let listed: Vec<&str> = listed
-        .filter_map(|order| order["order_id"].as_str())
-        .collect();
+    let listed: Vec<&str> = listed.filter_map(|order| order["order_id"].as_str()).collect();
     assert_eq!(listed, orders);
     assert_eq!(group["orders"][0]["email"], "k.brandl01@example.org");
-    assert_eq!(
-        (&group["tickets"], &group["delivered_at"]),
-        (&json!(6), &Value::Null)
-    );
+    assert_eq!((&group["tickets"], &group["delivered_at"]), (&json!(6), &Value::Null));
     let reasons = group["reasons"].as_array().expect("a list").iter();
-    let points: i64 = reasons
-        .clone()
-        .filter_map(|reason| reason["points"].as_i64())
-        .sum();
+    let points: i64 = reasons.clone().filter_map(|reason| reason["points"].as_i64()).sum();
     assert_eq!(group["score"].as_i64(), Some(points));
-    let signs: Vec<&str> = reasons
-        .filter_map(|reason| reason["sign"].as_str())
-        .collect();
+    let signs: Vec<&str> = reasons.filter_map(|reason| reason["sign"].as_str()).collect();
     assert_eq!(signs, ["shared_card", "address_pattern", "fast", "at_once"]);
-    assert_eq!(
-        group["reasons"][1]["names"],
-        json!(["k.brandl01", "k.brandl06"])
-    );
+    assert_eq!(group["reasons"][1]["names"], json!(["k.brandl01", "k.brandl06"]));
 
     let path = format!("/api/v1/events/{event}/review");
     let own = server.get(&path, &buyer).await;
@@ -148,12 +135,7 @@ async fn a_ring_with_a_card_for_each_account_is_one_entry_and_a_couple_is_none()
     };
     let reason = &group["reasons"][0];
     assert_eq!(
-        json!([
-            group["people"],
-            reason["sign"],
-            reason["accounts"],
-            reason["points"]
-        ]),
+        json!([group["people"], reason["sign"], reason["accounts"], reason["points"]]),
         json!([12, "address_pattern", 12, 30])
     );
 }
@@ -177,10 +159,7 @@ async fn declined_payments_count_for_one_order_and_for_those_that_they_have_ende
     let change = json!({"revision": 0, "threshold": 10});
     server.patch(&rules, &olga, change).await.expect(200);
     let reason = &groups(&server, &event).await[0]["reasons"][0];
-    assert_eq!(
-        json!([reason["sign"], reason["count"]]),
-        json!(["refused_payments", 5])
-    );
+    assert_eq!(json!([reason["sign"], reason["count"]]), json!(["refused_payments", 5]));
 }
 
 #[tokio::test]
@@ -256,11 +235,7 @@ async fn tickets_that_come_later_are_nowhere_before_and_everywhere_after() {
     let due = source.due(10, &|_| true).ids;
     assert_eq!(due.len(), orders.len());
     let mail = source.message(due[0]).await.expect("a mail");
-    let files: Vec<&str> = mail
-        .attachments
-        .iter()
-        .map(|file| file.name.as_str())
-        .collect();
+    let files: Vec<&str> = mail.attachments.iter().map(|file| file.name.as_str()).collect();
     assert!(files.contains(&"tickets.pdf"), "{files:?}");
     let after = server.get(&ticket, &buyer).await.expect(200);
     assert_eq!(after["code"], office["code"]);
@@ -285,10 +260,7 @@ async fn delayed_tickets_and_their_email_follow_the_start_of_the_event() {
             .await
             .expect(200);
         let refused = server.get(&pdf, &buyer).await;
-        assert_eq!(
-            refused.refused(409, "TICKETS_LATER")["delivered_at"],
-            at(hours - 2)
-        );
+        assert_eq!(refused.refused(409, "TICKETS_LATER")["delivered_at"], at(hours - 2));
     }
     let source = ReminderMails {
         context: server.context.clone(),
@@ -336,17 +308,11 @@ async fn only_an_entry_that_was_not_undone_counts_as_attendance() {
         evening.scan(&phone, 1, evening.code(0), json!({})).await;
         evening.scan(&phone, 2, code, json!({})).await;
         let undo = json!({"kind": "undo", "undoes": text::id(2)});
-        assert_eq!(
-            evening.scan(&phone, 3, code, undo).await["result"],
-            "undone"
-        );
+        assert_eq!(evening.scan(&phone, 3, code, undo).await["result"], "undone");
         if enters_again {
             evening.scan(&phone, 4, code, json!({})).await;
         }
-        let (event, olga) = (
-            format!("/api/v1/events/{}", evening.event),
-            &evening.organizer,
-        );
+        let (event, olga) = (format!("/api/v1/events/{}", evening.event), &evening.organizer);
         let about = json!({"about": {"starts_at": time(server, HOUR_MS)}});
         server.patch(&event, olga, about).await.expect(200);
         server.backend.advance(2 * HOUR_MS);
@@ -387,10 +353,7 @@ async fn rules_can_be_tried_on_people_who_came_before_they_count() {
 
     let rules = format!("{review}/rules");
     let known = server.get(&rules, olga).await.expect(200);
-    assert_eq!(
-        (&known["revision"], &known["threshold"]),
-        (&json!(0), &json!(25))
-    );
+    assert_eq!((&known["revision"], &known["threshold"]), (&json!(0), &json!(25)));
     assert!(groups(server, &evening.event).await.is_empty());
     let change = json!({"revision": 0, "signs": [{"sign": "fast", "points": 101}]});
     let refused = server.patch(&rules, olga, change).await;

@@ -99,10 +99,7 @@ async fn an_event_leaves_the_archive_only_after_the_local_replicas_have_it() {
 
     let status = || backend.copy().1.archive().status(event);
     let jobs = &evening.server.context.metrics.archive_jobs;
-    let failures = || {
-        jobs.get_or_create(&base::metrics::Kind { kind: "failed" })
-            .get()
-    };
+    let failures = || jobs.get_or_create(&base::metrics::Kind { kind: "failed" }).get();
     let before = failures();
     while failures() == before && status() == ArchiveStatus::Restoring {
         tokio::time::sleep(Duration::from_millis(10)).await;

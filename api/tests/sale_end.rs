@@ -25,10 +25,7 @@ async fn event(server: &TestServer, about: Value) -> String {
 }
 
 async fn sale(server: &TestServer, event: &str) -> Value {
-    let event = server
-        .get(&format!("/api/v1/events/{event}"), "")
-        .await
-        .expect(200);
+    let event = server.get(&format!("/api/v1/events/{event}"), "").await.expect(200);
     event["sale"].clone()
 }
 
@@ -56,10 +53,7 @@ async fn a_sale_ends_when_the_event_begins_or_when_its_organizer_says() {
     let repeated = server.keyed(RESERVE, &ann, "k1", want(&usual)).await;
     assert_eq!(repeated.expect(201)["order_id"], order["order_id"]);
     assert_eq!(sale(&server, &exhibition).await, "open");
-    server
-        .post(RESERVE, &ann, want(&exhibition))
-        .await
-        .expect(201);
+    server.post(RESERVE, &ann, want(&exhibition)).await.expect(201);
 
     server.backend.advance(6 * HOUR_S * 1_000);
     assert_eq!(sale(&server, &exhibition).await, "closed");
@@ -74,10 +68,7 @@ async fn ends_before_beginnings_are_refused() {
             json!({"starts_at": after(&server, 3), "ends_at": after(&server, 2)}),
             "about.ends_at",
         ),
-        (
-            json!({"sale_ends_at": "2026-01-01T00:00:00Z"}),
-            "about.sale_ends_at",
-        ),
+        (json!({"sale_ends_at": "2026-01-01T00:00:00Z"}), "about.sale_ends_at"),
     ] {
         let mut event = test_server::server::example();
         event["about"] = about;
@@ -102,10 +93,7 @@ async fn the_best_places_of_a_club_are_standing_ones() {
     let section = |order: Value| order["seats"][0]["section"].clone();
     let best = server.post(RESERVE, &ann, want(2, None)).await.expect(201);
     assert_eq!(section(best), "Gallery");
-    let cheap = server
-        .post(RESERVE, &ann, want(2, Some(2000)))
-        .await
-        .expect(201);
+    let cheap = server.post(RESERVE, &ann, want(2, Some(2000))).await.expect(201);
     assert_eq!(section(cheap), "Floor");
     let none = server.post(RESERVE, &ann, want(3, Some(2000))).await;
     none.refused(409, "NOT_ENOUGH_SEATS");

@@ -34,11 +34,7 @@ impl Sale {
         let server = server.await;
         let event = server.event(|it| it["queue"] = json!({"admit_per_minute": 60_000}));
         let (event, olga) = (event.await, server.token("olga", "organizer").await);
-        Self {
-            server,
-            event,
-            olga,
-        }
+        Self { server, event, olga }
     }
 
     /// Admits a crowd, which reserves. Returns each person's order and token.
@@ -63,9 +59,7 @@ impl Sale {
 
     async fn change(&self, action: &str) {
         let path = format!("/api/v1/events/{}/sale", self.event);
-        let changed = self
-            .server
-            .patch(&path, &self.olga, json!({"action": action}));
+        let changed = self.server.patch(&path, &self.olga, json!({"action": action}));
         changed.await.expect(200);
     }
 
@@ -162,14 +156,8 @@ async fn one_buyer_does_not_raise_the_alert_about_payments_and_free_orders_do_no
 async fn people_who_reserve_and_do_not_pay_count_after_three_minutes() {
     let sale = Sale::new().await;
     sale.reserve("fan").await;
-    assert_eq!(
-        sale.health_after(2 * MINUTE_MS).await["trouble"],
-        Value::Null
-    );
-    assert_eq!(
-        sale.health_after(MINUTE_MS).await["trouble"]["cause"],
-        "unknown"
-    );
+    assert_eq!(sale.health_after(2 * MINUTE_MS).await["trouble"], Value::Null);
+    assert_eq!(sale.health_after(MINUTE_MS).await["trouble"]["cause"], "unknown");
 }
 
 #[tokio::test]
@@ -230,8 +218,5 @@ async fn refusals_and_failures_that_other_nodes_report_count_once_and_for_five_m
     assert_eq!(health["refused"], refused + 1);
     assert_eq!(health["trouble"]["cause"], "failed_node");
     let health = sale.health_after(MINUTE_MS).await;
-    assert_eq!(
-        (&health["refused"], &health["trouble"]),
-        (&json!(0), &Value::Null)
-    );
+    assert_eq!((&health["refused"], &health["trouble"]), (&json!(0), &Value::Null));
 }

@@ -31,11 +31,7 @@ impl Theatre {
         let name = json!({"revision": 0, "face": {"name": "Theatre"}});
         server.patch("/api/v1/house", &olga, name).await.expect(200);
         let event = event(&server, |_| ()).await;
-        Self {
-            server,
-            olga,
-            event,
-        }
+        Self { server, olga, event }
     }
 
     async fn invite(&self, email: &str, role: &str) -> String {
@@ -59,10 +55,7 @@ impl Theatre {
 
     async fn setup_code(&self, token: &str, door: &str) -> String {
         let path = format!("/api/v1/events/{}/gate/setups", self.event);
-        let setup = self
-            .server
-            .post(&path, token, json!({ "door": door }))
-            .await;
+        let setup = self.server.post(&path, token, json!({ "door": door })).await;
         text_of(&setup.expect(201), "setup_code")
     }
 
@@ -92,17 +85,10 @@ impl Theatre {
             set_up_by_key: None,
             replaces: None,
         });
-        let command = CatalogueCommand::CreateKey {
-            key: key.id,
-            record,
-        };
+        let command = CatalogueCommand::CreateKey { key: key.id, record };
         let deadline = std::time::Duration::from_secs(1);
         let created = self.server.backend.propose_own_change(command, deadline);
-        created
-            .await
-            .expect("in this process")
-            .outcome
-            .expect("valid");
+        created.await.expect("in this process").outcome.expect("valid");
         key.text()
     }
 }
@@ -144,17 +130,9 @@ async fn scanners_and_setup_codes_end_with_their_member_and_do_not_come_back() {
     let of_founder = house.phone(olga, "Main").await;
     let (removed, sam) = house.member("sam@example.org", "gate").await;
     let (changed, tom) = house.member("tom@example.org", "everything").await;
-    let phones = [
-        house.phone(&sam, "North").await,
-        house.phone(&tom, "South").await,
-    ];
+    let phones = [house.phone(&sam, "North").await, house.phone(&tom, "South").await];
     let spare = house.setup_code(&sam, "North").await;
-    let give = async |role: &str| {
-        server
-            .patch(&changed, olga, json!({ "role": role }))
-            .await
-            .expect(200)
-    };
+    let give = async |role: &str| server.patch(&changed, olga, json!({ "role": role })).await.expect(200);
     give("gate").await;
     for phone in &phones {
         server.get(GATE_EVENT, phone).await.expect(200);
@@ -164,19 +142,13 @@ async fn scanners_and_setup_codes_end_with_their_member_and_do_not_come_back() {
     give("numbers").await;
     house.pair(&spare).await.refused(409, "SETUP_CODE_REVOKED");
     for phone in &phones {
-        server
-            .get(GATE_EVENT, phone)
-            .await
-            .refused(401, "UNAUTHENTICATED");
+        server.get(GATE_EVENT, phone).await.refused(401, "UNAUTHENTICATED");
     }
     give("gate").await;
     house.invite("sam@example.org", "gate").await;
     house.pair(&spare).await.refused(409, "SETUP_CODE_REVOKED");
     for phone in &phones {
-        server
-            .get(GATE_EVENT, phone)
-            .await
-            .refused(401, "UNAUTHENTICATED");
+        server.get(GATE_EVENT, phone).await.refused(401, "UNAUTHENTICATED");
     }
     server.get(GATE_EVENT, &of_founder).await.expect(200);
 }
@@ -196,10 +168,7 @@ async fn a_house_lists_and_revokes_its_own_scanners() {
     assert_eq!(shown, ["North", "active", "sam@example.org"]);
 
     let id = text_of(scanner, "scanner_id");
-    let (own, otto) = (
-        format!("{path}/{id}"),
-        server.token("otto", "organizer").await,
-    );
+    let (own, otto) = (format!("{path}/{id}"), server.token("otto", "organizer").await);
     for token in [&otto, &nora, &phone] {
         assert_eq!(server.get(&path, token).await.status, 403);
         assert_eq!(server.delete(&own, token).await.status, 403);
@@ -213,10 +182,7 @@ async fn a_house_lists_and_revokes_its_own_scanners() {
     for _ in 0..2 {
         assert_eq!(server.delete(&own, olga).await.status, 204);
     }
-    server
-        .get(GATE_EVENT, &phone)
-        .await
-        .refused(401, "UNAUTHENTICATED");
+    server.get(GATE_EVENT, &phone).await.refused(401, "UNAUTHENTICATED");
     house.pair(&code).await.refused(409, "SETUP_CODE_USED");
     let listed = server.get(&path, &sam).await.expect(200);
     assert_eq!(listed["scanners"][0]["status"], "revoked");
@@ -270,11 +236,7 @@ async fn the_doors_change_no_tickets_and_the_sale_sees_only_those_of_its_own_sal
             .post(&format!("{ticket}/renew"), &steward, json!({"revision": 0}))
             .await,
         server
-            .post(
-                &imported,
-                &steward,
-                json!({"tickets": [{"code": "MY-FRIEND"}]}),
-            )
+            .post(&imported, &steward, json!({"tickets": [{"code": "MY-FRIEND"}]}))
             .await,
         server.delete(&imported, &steward).await,
         server.get(&format!("{ticket}/qr.svg"), &steward).await,
@@ -308,10 +270,7 @@ async fn the_doors_change_no_tickets_and_the_sale_sees_only_those_of_its_own_sal
     assert!(noted.status.is_success());
     let history = server.get(&format!("{in_office}/history"), &seller).await;
     let history = history.expect(200).to_string();
-    assert!(
-        !history.contains("ann@") && !history.contains("Ann"),
-        "{history}"
-    );
+    assert!(!history.contains("ann@") && !history.contains("Ann"), "{history}");
 
     for (clerk, status) in [(&seller, 200), (olga, 404)] {
         let want = json!({"event_id": event, "best_available": {"count": 1}});
@@ -339,14 +298,8 @@ async fn the_role_sale_hands_out_its_own_sale_after_the_audit_log_has_dropped_it
     let sold = server.post("/api/v1/organizer/orders", &sue, want).await;
     let id = text_of(&sold.expect(201), "order_id");
     let pay = format!("/api/v1/organizer/orders/{id}/pay");
-    let paid = server
-        .post(&pay, &sue, json!({"method": "cash"}))
-        .await
-        .expect(200);
-    let ticket = format!(
-        "/api/v1/tickets/{}",
-        paid["ticket_ids"][0].as_str().expect("an id")
-    );
+    let paid = server.post(&pay, &sue, json!({"method": "cash"})).await.expect(200);
+    let ticket = format!("/api/v1/tickets/{}", paid["ticket_ids"][0].as_str().expect("an id"));
     fill_audit_log(server).await;
     assert_eq!(server.get(&ticket, &sue).await.status, 404, "no read model");
     Index::install(server)
@@ -364,10 +317,7 @@ async fn the_role_sale_cannot_send_itself_the_tickets_of_a_buyer() {
     let (order, tickets) = server.buy(&house.event, &ann, ["A-2-1"]).await;
     let path = format!("{}/split", order.replace("/orders/", "/organizer/orders/"));
     let split = json!({"ticket_ids": tickets, "email": "sam@example.org"});
-    server
-        .post(&path, &sam, split)
-        .await
-        .refused(403, "ROLE_MISSING");
+    server.post(&path, &sam, split).await.refused(403, "ROLE_MISSING");
 }
 
 #[tokio::test]
@@ -377,7 +327,8 @@ async fn the_role_sale_cannot_split_off_the_names_of_a_colleagues_reservation() 
     let (server, (_, sam)) = (&house.server, house.member("sam@example.org", "sale").await);
     let (_, bea) = house.member("bea@example.org", "box_office").await;
     let reserve = async |clerk: &str, seats: [&str; 3]| {
-        let want = json!({"event_id": house.event, "seat_ids": seats, "names": ["Pupil One"], "email": "teacher@example.org"});
+        let want =
+            json!({"event_id": house.event, "seat_ids": seats, "names": ["Pupil One"], "email": "teacher@example.org"});
         let order = server.post(ORDERS, clerk, want).await.expect(201);
         format!("{ORDERS}/{}/split", text_of(&order, "order_id"))
     };

@@ -36,8 +36,7 @@ async fn a_slug_belongs_to_one_event_also_after_it_was_replaced() {
     let server = TestServer::start().await;
     let olga = server.token("olga", "organizer").await;
     let otto = server.token("otto", "organizer").await;
-    let slug =
-        async |event: &str| server.get(&path(event), &olga).await.expect(200)["slug"].clone();
+    let slug = async |event: &str| server.get(&path(event), &olga).await.expect(200)["slug"].clone();
     let first = create(&server, 2, json!({"name": "Café Müller"})).await;
     let second = create(&server, 3, json!({"name": "Café Müller"})).await;
     assert_eq!(slug(&first).await, "cafe-muller");
@@ -73,10 +72,7 @@ async fn a_slug_belongs_to_one_event_also_after_it_was_replaced() {
     let create_one = || server.post(EVENTS, &otto, example());
     let both = tokio::join!(create_one(), create_one());
     let slug_of = async |created: Value| slug(created["event_id"].as_str().expect("an id")).await;
-    let slugs = (
-        slug_of(both.0.expect(201)).await,
-        slug_of(both.1.expect(201)).await,
-    );
+    let slugs = (slug_of(both.0.expect(201)).await, slug_of(both.1.expect(201)).await);
     assert!(slugs.0.is_string() && slugs.1.is_string() && slugs.0 != slugs.1);
 
     // A slug that its event has lost stays with the house.
@@ -157,8 +153,7 @@ async fn the_season_adds_up_live_and_archived_dates_by_currency() {
         server.get(&path, token).await
     };
     let first = read("period=all&limit=2", &olga).await.expect(200);
-    let revenue =
-        json!([{"currency": "CHF", "amount": 9_000}, {"currency": "EUR", "amount": 23_000}]);
+    let revenue = json!([{"currency": "CHF", "amount": 9_000}, {"currency": "EUR", "amount": 23_000}]);
     let totals = json!({"events": 3, "tickets": 4, "events_not_counted": 0, "revenue": revenue});
     assert_eq!(first["totals"], totals);
     let medea = &first["productions"][0];

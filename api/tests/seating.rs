@@ -18,20 +18,11 @@ async fn event(server: &TestServer) -> String {
 }
 
 /// Reserves these seats, and pays for them if `is_paid`. Returns the order's id.
-async fn take(
-    server: &TestServer,
-    event: &str,
-    buyer: &str,
-    seats: &[&str],
-    is_paid: bool,
-) -> String {
+async fn take(server: &TestServer, event: &str, buyer: &str, seats: &[&str], is_paid: bool) -> String {
     let token = server.token(buyer, "buyer").await;
     let order = server.reserve(event, &token, seats).await;
     if is_paid {
-        assert_eq!(
-            server.pay(&order, &token).await.expect(200)["status"],
-            "paid"
-        );
+        assert_eq!(server.pay(&order, &token).await.expect(200)["status"], "paid");
     }
     order_id(&order)
 }
@@ -71,10 +62,7 @@ async fn everybody_in_a_row_gets_another_seat(placement: Placement) {
     assert_eq!(first.expect(200), again, "nothing is different");
     let view = server.post(&reseating, &olga, row.clone()).await;
     let view = view.expect(200);
-    assert_eq!(
-        (&view["unpaid"], proposed(&view, &pair).len()),
-        (&json!(1), 2)
-    );
+    assert_eq!((&view["unpaid"], proposed(&view, &pair).len()), (&json!(1), 2));
     assert_eq!(proposed(&view, &wheelchair), ["A-2-6"]);
     let reservation = &view["reservations"][0];
     assert_eq!(reservation["name"], "Hill School");
@@ -123,9 +111,7 @@ async fn everybody_in_a_row_gets_another_seat(placement: Placement) {
 }
 
 in_both_placements!(people_for_whom_there_is_no_seat_are_named_and_strangers_change_nothing);
-async fn people_for_whom_there_is_no_seat_are_named_and_strangers_change_nothing(
-    placement: Placement,
-) {
+async fn people_for_whom_there_is_no_seat_are_named_and_strangers_change_nothing(placement: Placement) {
     let server = placement.server().await;
     let event = event(&server).await;
     let ann = take(&server, &event, "ann", &["A-1-1"], true).await;
@@ -159,10 +145,7 @@ async fn people_for_whom_there_is_no_seat_are_named_and_strangers_change_nothing
     let refused = server.post(&reseating, &otto, row).await;
     refused.refused(403, "FORBIDDEN");
     let block = json!({"block": ["B-1-1"]});
-    server
-        .patch(&seats, &otto, block)
-        .await
-        .refused(403, "FORBIDDEN");
+    server.patch(&seats, &otto, block).await.refused(403, "FORBIDDEN");
 }
 
 in_both_placements!(a_ticket_that_is_listed_for_resale_gets_another_seat_too);

@@ -112,9 +112,7 @@ async fn a_large_body_is_not_read_without_the_right() {
     houses::invite(&server, &olga, "nina@example.org", "numbers").await;
     let nina = houses::organizer(&server, "nina@example.org").await;
     let send = async |method, path: &str, token| {
-        let unread = stream::poll_fn(|_| -> Poll<Option<Result<Bytes, Infallible>>> {
-            panic!("the body is read")
-        });
+        let unread = stream::poll_fn(|_| -> Poll<Option<Result<Bytes, Infallible>>> { panic!("the body is read") });
         let request = announcing(method, path, token, 100_000, Body::from_stream(unread));
         server.send(request).await
     };
@@ -128,9 +126,7 @@ async fn a_large_body_is_not_read_without_the_right() {
         ("PATCH", ""),
     ] {
         let path = format!("/api/v1/events/{event}{end}");
-        send(method, &path, &nina)
-            .await
-            .refused(403, "ROLE_MISSING");
+        send(method, &path, &nina).await.refused(403, "ROLE_MISSING");
         send(method, &path, &oskar).await.refused(403, "FORBIDDEN");
     }
     for (method, end) in [
@@ -272,20 +268,14 @@ async fn assert_zoe_is_next(source: impl MailSource) {
     for id in source.due(2, &|_| true).ids {
         recipients.push(source.message(id).await.expect("it can be written").to);
     }
-    assert!(
-        recipients.contains(&"zoe@example.org".to_owned()),
-        "{recipients:?}"
-    );
+    assert!(recipients.contains(&"zoe@example.org".to_owned()), "{recipients:?}");
 }
 
 #[tokio::test]
 async fn houses_take_turns_in_the_queues_of_emails() {
     let server = TestServer::start().await;
     // With a section in every shard, so that both houses have orders in the same one.
-    let (olga, large) = (
-        server.token("olga", "organizer").await,
-        server.event(|_| ()).await,
-    );
+    let (olga, large) = (server.token("olga", "organizer").await, server.event(|_| ()).await);
     let oskar = server.token("oskar", "organizer").await;
     let small = server.post("/api/v1/events", &oskar, example()).await;
     let small = text(&small.expect(201), "event_id");
@@ -293,10 +283,7 @@ async fn houses_take_turns_in_the_queues_of_emails() {
     let order = async |event: &str, name: &str, seat: &str| -> ShardId {
         let buyer = lists::person(&server, name, Language::EN).await;
         let (path, _) = server.buy(event, &buyer, [seat]).await;
-        let id = path
-            .rsplit('/')
-            .next()
-            .and_then(catalogue::text::parse_order);
+        let id = path.rsplit('/').next().and_then(catalogue::text::parse_order);
         id.expect("an id").home()
     };
     for section in ["A", "B-left", "C"] {

@@ -103,10 +103,7 @@ impl Shop {
     /// Leaves the audit records of a setup whose admin has this id.
     async fn set_up_by(&self, id: u128) {
         let (name, role) = (SETUP_ACTOR.to_owned(), String::new());
-        let founder = Actor::Person {
-            id,
-            role: role.clone(),
-        };
+        let founder = Actor::Person { id, role: role.clone() };
         for actor in [Actor::Certificate { name, role }, founder] {
             let entry = AuditEntry {
                 id: self.server.context.random_id(),
@@ -215,10 +212,7 @@ async fn founder_sees_the_problems_and_a_second_house_does_not() {
     let founder = server.state.caller(request.headers()).expect("a token");
     shop.set_up_by(founder.person.0).await;
     let event = test_server::server::example();
-    server
-        .post("/api/v1/events", &fred, event)
-        .await
-        .expect(201);
+    server.post("/api/v1/events", &fred, event).await.expect(201);
     server.get(path, &fred).await.expect(200);
     server.get(path, &olga).await.expect(403);
 }
@@ -318,10 +312,7 @@ async fn unsigned_webhook_counts_only_for_a_confirmed_payment() {
     let server = TestServer::start().await;
     let event = server.event(|_| {}).await;
     sleep(Duration::from_secs(60)).await;
-    for (name, seat, method, status, count) in [
-        ("ann", "A-3-1", "pm_3ds", 202, 0),
-        ("ben", "A-2-1", "pm_ok", 200, 1),
-    ] {
+    for (name, seat, method, status, count) in [("ann", "A-3-1", "pm_3ds", 202, 0), ("ben", "A-2-1", "pm_ok", 200, 1)] {
         let buyer = server.token(name, "buyer").await;
         let order = server.reserve(&event, &buyer, [seat]).await;
         server.pay_with(&order, &buyer, method).await.expect(status);

@@ -13,9 +13,7 @@ async fn names(server: &TestServer, order: &Value, person: &str) -> Value {
     let path = format!("/api/v1/orders/{}/answers", order.as_str().expect("an id"));
     let answers = server.get(&path, person).await.expect(200);
     let tickets = answers["tickets"].as_array().expect("a list").iter();
-    tickets
-        .map(|ticket| json!([ticket["seat"], ticket["name"]]))
-        .collect()
+    tickets.map(|ticket| json!([ticket["seat"], ticket["name"]])).collect()
 }
 
 in_both_placements!(a_part_of_a_reservation_is_paid_by_somebody_else);
@@ -41,40 +39,25 @@ async fn a_part_of_a_reservation_is_paid_by_somebody_else(placement: Placement) 
     let stranger = server.token("stranger", "organizer").await;
     let refused = server.post(&split, &stranger, request.clone()).await;
     refused.refused(404, "ORDER_UNKNOWN");
-    let part = server
-        .keyed(&split, &olga, "k", request.clone())
-        .await
-        .expect(200);
-    let again = server
-        .keyed(&split, &olga, "k", request.clone())
-        .await
-        .expect(200);
+    let part = server.keyed(&split, &olga, "k", request.clone()).await.expect(200);
+    let again = server.keyed(&split, &olga, "k", request.clone()).await.expect(200);
     assert_eq!(again["order_id"], part["order_id"]);
     // A colleague who has seen three seats.
     let late = server.keyed(&split, &olga, "other", request).await;
     late.refused(422, "ORDER_INVALID");
 
     assert_eq!(part["held_until"], whole["held_until"]);
-    assert_eq!(
-        names(&server, &part["order_id"], &olga).await,
-        json!([["1 2", "Ben"]])
-    );
+    assert_eq!(names(&server, &part["order_id"], &olga).await, json!([["1 2", "Ben"]]));
     assert_eq!(
         names(&server, &whole["order_id"], &olga).await,
         json!([["1 1", "Ann"], ["1 1", "Cem"]])
     );
     let ben = server.sign_in("ben@example.org").await;
-    let pay = format!(
-        "/api/v1/orders/{}/pay",
-        part["order_id"].as_str().expect("an id")
-    );
+    let pay = format!("/api/v1/orders/{}/pay", part["order_id"].as_str().expect("an id"));
     let online = json!({"payment_method": "pm_ok", "price": {"amount": 5_000}});
     server.post(&pay, &ben, online).await.expect(200);
     let cash = json!({"method": "cash", "price": {"amount": 8_000}});
-    let paid = server
-        .post(&format!("{own}/pay"), &olga, cash)
-        .await
-        .expect(200);
+    let paid = server.post(&format!("{own}/pay"), &olga, cash).await.expect(200);
     assert_eq!(paid["ticket_ids"].as_array().map(Vec::len), Some(2));
 }
 
@@ -98,34 +81,22 @@ async fn a_paid_ticket_goes_to_another_person_with_a_new_code_and_name(placement
             .await
     };
     assert_eq!(rename(json!(["Ann"])).await.expect(422)["field"], "names");
-    assert_eq!(
-        rename(json!(["Ann", "a\nb"])).await.expect(422)["field"],
-        "names[1]"
-    );
+    assert_eq!(rename(json!(["Ann", "a\nb"])).await.expect(422)["field"], "names[1]");
     assert_eq!(rename(json!(["Ann Berg", "Guest"])).await.status, 204);
     let before = ticket(&server, &tickets[1], &ann).await;
 
     let split = format!("{own}/split");
-    let nowhere = server
-        .post(&split, &olga, json!({"ticket_ids": [tickets[1]]}))
-        .await;
+    let nowhere = server.post(&split, &olga, json!({"ticket_ids": [tickets[1]]})).await;
     assert_eq!(nowhere.expect(422)["field"], "email");
-    let request =
-        json!({"ticket_ids": [tickets[1]], "email": "ben@example.org", "name": "Ben Olsen"});
+    let request = json!({"ticket_ids": [tickets[1]], "email": "ben@example.org", "name": "Ben Olsen"});
     for _ in 0..2 {
-        server
-            .post(&split, &olga, request.clone())
-            .await
-            .expect(200);
+        server.post(&split, &olga, request.clone()).await.expect(200);
     }
     let ben = server.sign_in("ben@example.org").await;
     let his = ticket(&server, &tickets[1], &ben).await;
     assert_eq!(his["revision"], 1);
     assert_ne!(his["code"], before["code"]);
-    assert_eq!(
-        ticket(&server, &tickets[1], &ann).await["status"],
-        "passed_on"
-    );
+    assert_eq!(ticket(&server, &tickets[1], &ann).await["status"], "passed_on");
     assert_eq!(found(&server, &olga, "olsen").await, [order]);
 
     assert_eq!(rename(json!([null, "Ben Holm"])).await.status, 204);
@@ -140,10 +111,7 @@ async fn a_paid_ticket_goes_to_another_person_with_a_new_code_and_name(placement
     );
     assert_eq!(rename(json!(["", null])).await.status, 204);
     assert_eq!(names(&server, &id, &olga).await[0][1], Value::Null);
-    let history = server
-        .get(&format!("{own}/history"), &olga)
-        .await
-        .expect(200);
+    let history = server.get(&format!("{own}/history"), &olga).await.expect(200);
     let entries = history["history"].as_array().expect("a list").iter();
     assert_eq!(entries.filter(|entry| entry["type"] == "split").count(), 1);
 }

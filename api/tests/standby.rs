@@ -97,9 +97,7 @@ fn free_seats(server: &TestServer, event: &str) -> u32 {
 async fn refund(server: &TestServer, event: &str, order: &str) {
     let before = free_seats(server, event);
     let olga = server.token("olga", "organizer").await;
-    let refunded = server
-        .post(&format!("{order}/refund"), &olga, json!({}))
-        .await;
+    let refunded = server.post(&format!("{order}/refund"), &olga, json!({})).await;
     refunded.expect(202);
     for _ in 0..TRIES {
         let shown = server.get(order, &olga).await.expect(200);
@@ -112,9 +110,7 @@ async fn refund(server: &TestServer, event: &str, order: &str) {
 }
 
 in_both_placements!(returned_tickets_go_to_the_next_in_line_and_not_to_whoever_reloads_the_page);
-async fn returned_tickets_go_to_the_next_in_line_and_not_to_whoever_reloads_the_page(
-    placement: Placement,
-) {
+async fn returned_tickets_go_to_the_next_in_line_and_not_to_whoever_reloads_the_page(placement: Placement) {
     let server = placement.server().await;
     let event = event(&server).await;
     let order = server.buy_as(&event, "ann", ["A-1-1", "A-1-2"]).await;
@@ -134,15 +130,9 @@ async fn returned_tickets_go_to_the_next_in_line_and_not_to_whoever_reloads_the_
     let again = join(&server, "cem", &event, 2).await;
     assert_eq!(again["joined_at"], joined["joined_at"]);
     let place = entry(&server, "cem").await;
-    assert_eq!(
-        (&place["place_from"], &place["place_to"]),
-        (&json!(1), &json!(1))
-    );
+    assert_eq!((&place["place_from"], &place["place_to"]), (&json!(1), &json!(1)));
     let place = entry(&server, "dan").await;
-    assert_eq!(
-        (&place["place_from"], &place["place_to"]),
-        (&json!(1), &json!(2))
-    );
+    assert_eq!((&place["place_from"], &place["place_to"]), (&json!(1), &json!(2)));
 
     installed(&server, &event).await;
     refund(&server, &event, &order).await;
@@ -173,10 +163,7 @@ async fn returned_tickets_go_to_the_next_in_line_and_not_to_whoever_reloads_the_
         let shown = json!([first["position"], first["count"], first["offered_until"]]);
         assert_eq!(shown, json!([from, count, until]));
     }
-    let order = format!(
-        "/api/v1/orders/{}",
-        offer["order_id"].as_str().expect("an id")
-    );
+    let order = format!("/api/v1/orders/{}", offer["order_id"].as_str().expect("an id"));
     let shown = server.get(&order, &cem).await.expect(200);
     assert_eq!(shown["held_until"], offer["until"]);
     assert_eq!(shown["seats"].as_array().map(Vec::len), Some(2));
@@ -193,12 +180,8 @@ async fn returned_tickets_go_to_the_next_in_line_and_not_to_whoever_reloads_the_
     );
 }
 
-in_both_placements!(
-    seats_that_somebody_declines_or_does_not_pay_go_to_the_next_one_and_then_to_everybody
-);
-async fn seats_that_somebody_declines_or_does_not_pay_go_to_the_next_one_and_then_to_everybody(
-    placement: Placement,
-) {
+in_both_placements!(seats_that_somebody_declines_or_does_not_pay_go_to_the_next_one_and_then_to_everybody);
+async fn seats_that_somebody_declines_or_does_not_pay_go_to_the_next_one_and_then_to_everybody(placement: Placement) {
     let server = placement.server().await;
     let event = event(&server).await;
     let order = server.buy_as(&event, "ann", ["A-1-1", "A-1-2"]).await;
@@ -210,9 +193,7 @@ async fn seats_that_somebody_declines_or_does_not_pay_go_to_the_next_one_and_the
     let offer = becomes(&server, "cem", &event, "offered").await;
     let cem = server.token("cem", "buyer").await;
     let order = offer["order_id"].as_str().expect("an id");
-    let declined = server
-        .delete(&format!("/api/v1/orders/{order}/hold"), &cem)
-        .await;
+    let declined = server.delete(&format!("/api/v1/orders/{order}/hold"), &cem).await;
     declined.expect(200);
     becomes(&server, "dan", &event, "offered").await;
     assert_eq!(entry(&server, "cem").await, Value::Null);
@@ -245,19 +226,13 @@ async fn an_offer_that_a_leader_has_begun_is_finished_by_the_next_one(placement:
         join(&server, who, &event, 2).await;
     }
     refund(&server, &event, &order).await;
-    server
-        .backend
-        .loses_next_proposal
-        .store(true, Ordering::SeqCst);
+    server.backend.loses_next_proposal.store(true, Ordering::SeqCst);
     let stopped = process_standby_list(&server.context, id(&event)).await;
     assert!(stopped.is_err(), "the order was not opened");
     assert_eq!(entry(&server, "cem").await["status"], "waiting");
     becomes(&server, "cem", &event, "offered").await;
     let figures = figures(&server, &event).await;
-    assert_eq!(
-        (&figures["offers"], &figures["offered"]),
-        (&json!(1), &json!(1))
-    );
+    assert_eq!((&figures["offers"], &figures["offered"]), (&json!(1), &json!(1)));
     assert_eq!(entry(&server, "dan").await["status"], "waiting");
 }
 
@@ -287,16 +262,12 @@ async fn two_leaders_at_once_offer_the_seats_to_one_person(placement: Placement)
     let record = server.backend.event(id(&event)).expect("the event");
     let counts = server
         .backend
-        .read_ledger(record.plan.sections[0].shard, |ledger| {
-            ledger.counts(id(&event))
-        });
+        .read_ledger(record.plan.sections[0].shard, |ledger| ledger.counts(id(&event)));
     assert_eq!((counts.available, counts.held, counts.sold), (0, 2, 2));
 }
 
 in_both_placements!(whoever_leaves_gives_the_reserved_seats_back_and_a_cancelled_event_has_no_list);
-async fn whoever_leaves_gives_the_reserved_seats_back_and_a_cancelled_event_has_no_list(
-    placement: Placement,
-) {
+async fn whoever_leaves_gives_the_reserved_seats_back_and_a_cancelled_event_has_no_list(placement: Placement) {
     let server = placement.server().await;
     let event = event(&server).await;
     let order = server.buy_as(&event, "ann", ["A-1-1", "A-1-2"]).await;
@@ -322,9 +293,7 @@ async fn whoever_leaves_gives_the_reserved_seats_back_and_a_cancelled_event_has_
         .await
         .expect("the cluster works");
     assert_eq!(entry(&server, "eva").await, Value::Null);
-    let late = server
-        .post(&standby(&event), &cem, json!({"count": 1}))
-        .await;
+    let late = server.post(&standby(&event), &cem, json!({"count": 1})).await;
     late.refused(409, "STANDBY_CLOSED");
 }
 
@@ -335,9 +304,7 @@ async fn whoever_has_waited_in_vain_gets_one_mail(placement: Placement) {
     server.buy_as(&event, "ann", ["A-1-1", "A-1-2"]).await;
     server.buy_as(&event, "bob", ["A-1-3", "A-1-4"]).await;
     let cem = server.sign_in("cem@example.org").await;
-    let joined = server
-        .post(&standby(&event), &cem, json!({"count": 1}))
-        .await;
+    let joined = server.post(&standby(&event), &cem, json!({"count": 1})).await;
     joined.expect(201);
     let olga = server.token("olga", "organizer").await;
     let sale = format!("/api/v1/events/{event}/sale");
@@ -397,10 +364,7 @@ async fn the_organizer_sets_the_rules_and_bad_input_changes_nothing(placement: P
         ("count", json!({"count": 3})),
         ("accessible", json!({"count": 1, "accessible": true})),
         ("categories[0]", json!({"count": 1, "categories": ["Z"]})),
-        (
-            "categories[1]",
-            json!({"count": 1, "categories": ["A", "A"]}),
-        ),
+        ("categories[1]", json!({"count": 1, "categories": ["A", "A"]})),
     ] {
         let refused = server.post(&path, &cem, wish).await;
         assert_eq!(refused.refused(422, "FIELD_INVALID")["field"], field);
@@ -499,9 +463,7 @@ async fn without_a_payment_provider_no_seat_is_offered_or_listed() {
     let shown = server.get(&standby(&event), "").await.expect(200);
     assert_eq!(shown["open"], false);
     let dan = server.token("dan", "buyer").await;
-    let joined = server
-        .post(&standby(&event), &dan, json!({"count": 1}))
-        .await;
+    let joined = server.post(&standby(&event), &dan, json!({"count": 1})).await;
     joined.refused(409, "STANDBY_CLOSED");
     refund(&server, &event, &order).await;
     becomes(&server, "cem", &event, "closed").await;

@@ -101,10 +101,7 @@ async fn february(server: &TestServer, season: &Season) -> String {
         ),
     ] {
         let deadline = Duration::from_secs(1);
-        let done = server
-            .backend
-            .propose(order.home(), command, deadline)
-            .await;
+        let done = server.backend.propose(order.home(), command, deadline).await;
         done.expect("in this process").outcome.expect("valid");
     }
     olga
@@ -125,10 +122,7 @@ async fn later_changes_have_their_own_lines_and_leave_the_past_as_it_was(placeme
     let season = january(&server).await;
     let events = format!("events={}", season.event);
     let past = async |token: &str| {
-        let (query, month) = (
-            format!("{events}&to=2027-01-31"),
-            format!("{STATEMENT}?month=2027-01"),
-        );
+        let (query, month) = (format!("{events}&to=2027-01-31"), format!("{STATEMENT}?month=2027-01"));
         [
             list(&server, token, "sales", &query).await,
             list(&server, token, "journal", &query).await,
@@ -147,15 +141,7 @@ async fn later_changes_have_their_own_lines_and_leave_the_past_as_it_was(placeme
         ["2027-02-04", "Seat change", "A", "", 1, "50.00", "EUR"],
         ["2027-02-04", "Seat change", "B", "", -1, "-30.00", "EUR"],
         ["2027-02-04", "Refund", "A", "", -1, "-50.00", "EUR"],
-        [
-            "2027-02-04",
-            "Refund without a ticket",
-            "",
-            "",
-            0,
-            "-5.00",
-            "EUR"
-        ],
+        ["2027-02-04", "Refund without a ticket", "", "", 0, "-5.00", "EUR"],
         ["2027-02-04", "Failed payment", "A", "", -1, "-50.00", "EUR"],
         ["2027-02-04", "Chargeback", "", "", 0, "-50.00", "EUR"],
     ]);
@@ -163,20 +149,9 @@ async fn later_changes_have_their_own_lines_and_leave_the_past_as_it_was(placeme
     assert_eq!(sales["sums"][0][5], "45.00");
 
     let orders = list(&server, &olga, "orders", &events).await;
-    let columns = [
-        "payment",
-        "price",
-        "refunded",
-        "charged_back",
-        "failed",
-        "kept",
-    ];
+    let columns = ["payment", "price", "refunded", "charged_back", "failed", "kept"];
     let columns = columns.map(|id| column(&orders, id));
-    let line = |at: usize| {
-        columns
-            .each_ref()
-            .map(|cells| cells[at].as_str().expect("a text"))
-    };
+    let line = |at: usize| columns.each_ref().map(|cells| cells[at].as_str().expect("a text"));
     let mut lines = [0, 1, 2, 3].map(line);
     lines.sort_unstable();
     let expected = [
@@ -190,10 +165,7 @@ async fn later_changes_have_their_own_lines_and_leave_the_past_as_it_was(placeme
     let statement = server.get(STATEMENT, &olga).await.expect(200);
     assert_eq!(statement["month"], "2027-02");
     assert_eq!(statement["time_zone"], "Europe/Berlin");
-    assert_eq!(
-        balance(&statement, "sales"),
-        [-18_000, 10_500, 2_000, -9_500]
-    );
+    assert_eq!(balance(&statement, "sales"), [-18_000, 10_500, 2_000, -9_500]);
     assert_eq!(balance(&statement, "cash"), [5_000, 2_000, 0, 7_000]);
     assert_eq!(balance(&statement, "owed"), [0, 0, 5_000, -5_000]);
     assert_eq!(balance(&statement, "chargebacks"), [0, 5_000, 0, 5_000]);
@@ -201,10 +173,7 @@ async fn later_changes_have_their_own_lines_and_leave_the_past_as_it_was(placeme
     assert_eq!(books["tills"][0]["closing"], 7_000);
     assert_eq!(books["tax"].as_array().map(Vec::len), Some(1), "{books}");
     let tax = &books["tax"][0];
-    assert_eq!(
-        (&tax["rate"], &tax["gross"]),
-        (&json!(1900), &json!(-8_500))
-    );
+    assert_eq!((&tax["rate"], &tax["gross"]), (&json!(1900), &json!(-8_500)));
 }
 
 #[tokio::test]

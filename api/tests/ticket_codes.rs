@@ -71,9 +71,7 @@ impl Door {
 
     async fn renew(&self, id: &str, revision: u16) -> Value {
         let path = format!("/api/v1/tickets/{id}/renew");
-        let renewed = self
-            .server
-            .post(&path, &self.ann, json!({ "revision": revision }));
+        let renewed = self.server.post(&path, &self.ann, json!({ "revision": revision }));
         renewed.await.expect(200)
     }
 
@@ -86,8 +84,7 @@ impl Door {
 
     async fn scan(&self, code: &str) -> Value {
         let id = text::id(self.server.state.random_id());
-        let scan =
-            json!({"scan_id": id, "code": code, "at": text::time(self.server.backend.now())});
+        let scan = json!({"scan_id": id, "code": code, "at": text::time(self.server.backend.now())});
         let body = json!({"event_id": self.event, "door": "North", "scans": [scan]});
         let answer = self.server.post("/api/v1/gate/scans", &self.olga, body);
         answer.await.expect(200)["results"][0]["result"].clone()
@@ -149,15 +146,9 @@ async fn the_giver_of_a_ticket_neither_calculates_its_code_nor_sees_its_use() {
         assert_eq!(door.scan(&code.text()).await, answer);
     }
     let received = ticket(server, &id, &ben).await;
-    assert_eq!(
-        door.scan(text_of(&received, "short_code")).await,
-        "admitted"
-    );
+    assert_eq!(door.scan(text_of(&received, "short_code")).await, "admitted");
     let seen = ticket(server, &id, &door.ann).await;
-    assert_eq!(
-        (&seen["used_at"], &seen["revision"]),
-        (&Value::Null, &json!(0))
-    );
+    assert_eq!((&seen["used_at"], &seen["revision"]), (&Value::Null, &json!(0)));
 }
 
 #[tokio::test]
@@ -176,10 +167,7 @@ async fn printed_qr_codes_admit_after_the_upgrade_and_their_typed_codes_do_not()
 
     let list = door.list().await;
     for (id, revision) in [(&kept, 0), (&renewed, 1)] {
-        let (old, shown) = (
-            calculated(id, revision),
-            ticket(server, id, &door.ann).await,
-        );
+        let (old, shown) = (calculated(id, revision), ticket(server, id, &door.ann).await);
         assert_eq!(offline(&list, old), "unknown");
         assert_eq!(door.scan(&old.text()).await, "unknown");
         assert_eq!(offline(&list, typed(&shown)), "valid");
@@ -208,10 +196,7 @@ async fn a_holder_gets_twenty_new_codes_and_the_box_office_more() {
     for revision in (0..20).chain([19]) {
         assert_eq!(door.renew(&id, revision).await["revision"], revision + 1);
     }
-    let (path, next) = (
-        format!("/api/v1/tickets/{id}/renew"),
-        json!({"revision": 20}),
-    );
+    let (path, next) = (format!("/api/v1/tickets/{id}/renew"), json!({"revision": 20}));
     let refused = door.server.post(&path, &door.ann, next.clone()).await;
     refused.refused(409, "NEW_CODES_MAX");
     let renewed = door.server.post(&path, &door.olga, next).await;

@@ -17,23 +17,15 @@ async fn event(server: &TestServer, verify_at_turn: bool) -> (String, String) {
     let (olga, mut event) = (server.token("olga", "organizer").await, example());
     event["queue"] = json!({"admit_per_minute": 600, "verify_at_turn": verify_at_turn});
     event["hold_seconds"] = json!(600);
-    let created = server
-        .post("/api/v1/events", &olga, event)
-        .await
-        .expect(201);
-    (
-        created["event_id"].as_str().expect("an id").to_owned(),
-        olga,
-    )
+    let created = server.post("/api/v1/events", &olga, event).await.expect(201);
+    (created["event_id"].as_str().expect("an id").to_owned(), olga)
 }
 
 async fn join(server: &TestServer, event: &str, email: &str, host: [u8; 4]) -> Answer {
     let body = json!({"event_id": event, "email": email}).to_string();
     let request = request("POST", JOIN, "").extension(Peer(host.into()));
     let request = request.header("content-type", "application/json");
-    server
-        .send(request.body(Body::from(body)).expect("a request"))
-        .await
+    server.send(request.body(Body::from(body)).expect("a request")).await
 }
 
 /// Polls until the status `fits`.
@@ -68,10 +60,7 @@ async fn only_the_verified_owner_of_an_address_uses_its_position() {
     join("ann@").await.refused(422, "FIELD_INVALID");
     let anns = join("Ann@example.org").await.expect(200);
     let bobs = join("bob@example.org").await.expect(200);
-    assert_eq!(
-        status(&server, &anns, |_| true).await["verification"],
-        "later"
-    );
+    assert_eq!(status(&server, &anns, |_| true).await["verification"], "later");
     let people = server.backend.copy().2;
     assert_eq!(people.mails_waiting(), 0, "no email is sent");
 
@@ -84,18 +73,13 @@ async fn only_the_verified_owner_of_an_address_uses_its_position() {
     server.backend.advance(CALL_GRACE_MS);
     status(&server, &anns, |it| it["verify_until"].is_string()).await;
     let ann = server.sign_in("ann@example.org").await;
-    reserve(&ann, &anns)
-        .await
-        .refused(403, "QUEUE_TOKEN_INVALID");
+    reserve(&ann, &anns).await.refused(403, "QUEUE_TOKEN_INVALID");
     let verified = verify(&ann).await;
     assert_eq!(verified["queue_position"], due["queue_position"]);
     let admitted = status(&server, &verified, |it| it["status"] == "admitted").await;
     assert_eq!(admitted["verification"], Value::Null);
     reserve(&ann, &verified).await.expect(201);
-    assert_eq!(
-        status(&server, &strangers, |_| true).await["status"],
-        "waiting"
-    );
+    assert_eq!(status(&server, &strangers, |_| true).await["status"], "waiting");
 
     server.backend.advance(LATE_VERIFICATION_MS);
     status(&server, &bobs, |it| it["status"] == "lapsed").await;
@@ -117,16 +101,11 @@ async fn unverified_joins_need_the_events_choice_and_have_a_budget_per_network()
     let (event, olga) = event(&server, false).await;
     let join = async |host| join(&server, &event, "ann@example.org", host).await;
     join([192, 0, 2, 1]).await.refused(403, "FORBIDDEN");
-    let (sale, choice) = (
-        format!("/api/v1/events/{event}/sale"),
-        json!({"verify_at_turn": true}),
-    );
+    let (sale, choice) = (format!("/api/v1/events/{event}/sale"), json!({"verify_at_turn": true}));
     server.patch(&sale, &olga, choice).await.expect(200);
     join([192, 0, 2, 1]).await.expect(200);
     join([192, 0, 2, 2]).await.expect(200);
-    join([192, 0, 2, 3])
-        .await
-        .refused(429, "CLIENT_LIMIT_EXCEEDED");
+    join([192, 0, 2, 3]).await.refused(429, "CLIENT_LIMIT_EXCEEDED");
     join([198, 51, 100, 1]).await.expect(200);
 }
 

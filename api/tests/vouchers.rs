@@ -48,8 +48,7 @@ async fn three_hundred_people_use_a_code_for_a_hundred_tickets_in_several_shards
 async fn decided(server: &TestServer, path: &str, person: &str, body: Value) -> Answer {
     for _ in 0..100 {
         let answer = server.keyed(path, person, path, body.clone()).await;
-        let is_late =
-            ["ORDER_NOT_HELD_YET", "OUTCOME_UNKNOWN", "NO_LEADER"].contains(&&*answer.error());
+        let is_late = ["ORDER_NOT_HELD_YET", "OUTCOME_UNKNOWN", "NO_LEADER"].contains(&&*answer.error());
         if answer.status != 202 && !is_late {
             return answer;
         }
@@ -61,12 +60,13 @@ async fn crowd_with_one_code(placement: Placement) {
     const SECTIONS: [&str; 3] = ["A", "B", "C"];
     let server = Arc::new(placement.server().await);
     let event = event(&server, |event| {
-event["max_per_buyer"] = json!(1);
-let section = |name| json!({"name": name, "rows": 10, "seats_per_row": 10, "price": 5000, "type_prices": [2500]});
-event["sections"] = json!(SECTIONS.map(section));
-}).await;
-    let request =
-        json!({"name": "Poster", "code": "Sommer 27", "discount": {"share": 2000}, "tickets": 100});
+        event["max_per_buyer"] = json!(1);
+        let section =
+            |name| json!({"name": name, "rows": 10, "seats_per_row": 10, "price": 5000, "type_prices": [2500]});
+        event["sections"] = json!(SECTIONS.map(section));
+    })
+    .await;
+    let request = json!({"name": "Poster", "code": "Sommer 27", "discount": {"share": 2000}, "tickets": 100});
     voucher(&server, &event, request).await;
     let person = |number: usize| {
         let (server, event) = (server.clone(), event.clone());
@@ -98,10 +98,7 @@ event["sections"] = json!(SECTIONS.map(section));
         })
     };
     let paid = join_all((0..300).map(person)).await;
-    let paid: Vec<u64> = paid
-        .into_iter()
-        .map(|paid| paid.expect("no panic"))
-        .collect();
+    let paid: Vec<u64> = paid.into_iter().map(|paid| paid.expect("no panic")).collect();
     let with_code = paid.iter().filter(|paid| **paid == 4_000).count();
     let without = paid.iter().filter(|paid| **paid == 5_000).count();
     assert_eq!((with_code, without), (100, 200));
@@ -112,12 +109,11 @@ event["sections"] = json!(SECTIONS.map(section));
 }
 
 in_both_placements!(the_price_follows_the_code_the_ticket_type_and_the_seats_for_which_it_counts);
-async fn the_price_follows_the_code_the_ticket_type_and_the_seats_for_which_it_counts(
-    placement: Placement,
-) {
+async fn the_price_follows_the_code_the_ticket_type_and_the_seats_for_which_it_counts(placement: Placement) {
     let server = placement.server().await;
     let event = event(&server, |_| ()).await;
-    let request = json!({"name": "Stalls", "code": "STALLS", "discount": {"amount": 1000}, "categories": ["A"], "tickets": 3});
+    let request =
+        json!({"name": "Stalls", "code": "STALLS", "discount": {"amount": 1000}, "categories": ["A"], "tickets": 3});
     voucher(&server, &event, request).await;
     let ann = server.token("ann", "buyer").await;
     let want = json!({
@@ -129,9 +125,7 @@ async fn the_price_follows_the_code_the_ticket_type_and_the_seats_for_which_it_c
     assert_eq!(order["seats"][0]["discount"], 1_000);
     let own = order_path(&order);
     let types = json!({"types": ["Child", "Full", "Full"]});
-    let typed = server
-        .post(&format!("{own}/ticket-types"), &ann, types)
-        .await;
+    let typed = server.post(&format!("{own}/ticket-types"), &ann, types).await;
     let typed = typed.expect(200);
     assert_eq!(typed["price"]["amount"], 1_500 + 4_000 + 2_000);
     assert_eq!(
@@ -154,10 +148,7 @@ async fn the_price_follows_the_code_the_ticket_type_and_the_seats_for_which_it_c
     let removed = server
         .post(&format!("{own}/voucher"), &ann, json!({"code": null}))
         .await;
-    assert_eq!(
-        removed.expect(200)["price"]["amount"],
-        2_500 + 5_000 + 2_000
-    );
+    assert_eq!(removed.expect(200)["price"]["amount"], 2_500 + 5_000 + 2_000);
     server.backend.deliver();
     let floor = json!({"event_id": event, "general_admission": [{"section": "Floor", "count": 1}]});
     let cleo = server.token("cleo", "buyer").await;
@@ -202,14 +193,8 @@ async fn single_codes_open_the_seats_that_are_kept_for_a_sponsor(placement: Plac
     });
     let olga = server.token("olga", "organizer").await;
     let path = format!("/api/v1/events/{event}/vouchers");
-    let made = server
-        .keyed(&path, &olga, "sponsor", request.clone())
-        .await
-        .expect(201);
-    let again = server
-        .keyed(&path, &olga, "sponsor", request)
-        .await
-        .expect(201);
+    let made = server.keyed(&path, &olga, "sponsor", request.clone()).await.expect(201);
+    let again = server.keyed(&path, &olga, "sponsor", request).await.expect(201);
     assert_eq!(made, again, "a repeated request");
     let codes = format!("{path}/{}/codes", made["number"]);
     let list = server.get(&codes, &olga).await.expect(200);
@@ -218,17 +203,11 @@ async fn single_codes_open_the_seats_that_are_kept_for_a_sponsor(placement: Plac
     let code = list[0]["code"].clone();
 
     let ann = server.token("ann", "buyer").await;
-    let shown = format!(
-        "/api/v1/events/{event}/voucher?code={}",
-        code.as_str().expect("a code")
-    );
+    let shown = format!("/api/v1/events/{event}/voucher?code={}", code.as_str().expect("a code"));
     let shown = server.get(&shown, "").await.expect(200);
     assert_eq!(shown["seats"].as_array().map(Vec::len), Some(4));
     let kept = json!({"event_id": event, "seat_ids": ["A-1-1"]});
-    server
-        .post(RESERVE, &ann, kept)
-        .await
-        .refused(409, "SEAT_TAKEN");
+    server.post(RESERVE, &ann, kept).await.refused(409, "SEAT_TAKEN");
     let best = json!({"event_id": event, "best_available": {"count": 2}, "voucher": code});
     let order = server.post(RESERVE, &ann, best.clone()).await.expect(201);
     assert_eq!(order["price"]["amount"], 0);
@@ -246,39 +225,28 @@ async fn single_codes_open_the_seats_that_are_kept_for_a_sponsor(placement: Plac
         "{refused:?}"
     );
     let ben = server.token("ben", "buyer").await;
-    let best =
-        json!({"event_id": event, "best_available": {"count": 2}, "voucher": list[1]["code"]});
+    let best = json!({"event_id": event, "best_available": {"count": 2}, "voucher": list[1]["code"]});
     let order = server.post(RESERVE, &ben, best).await.expect(201);
     assert_eq!(order["price"]["amount"], 0);
     // Whoever gives such a seat back does not give it to everybody.
     let hold = format!("{}/hold", order_path(&order));
     server.delete(&hold, &ben).await.expect(200);
     server.backend.deliver();
-    let map = server
-        .get(&format!("/api/v1/events/{event}/seats?section=A"), "")
-        .await;
-    let states = map.expect(200)["sections"][0]["states"]
-        .as_str()
-        .expect("states")[..4]
-        .to_owned();
+    let map = server.get(&format!("/api/v1/events/{event}/seats?section=A"), "").await;
+    let states = map.expect(200)["sections"][0]["states"].as_str().expect("states")[..4].to_owned();
     assert_eq!(states.matches('B').count(), 2, "{states}");
     assert_eq!(states.matches('S').count(), 2, "{states}");
 }
 
 in_both_placements!(whoever_has_a_code_can_buy_before_the_sale_opens_and_without_the_waiting_room);
-async fn whoever_has_a_code_can_buy_before_the_sale_opens_and_without_the_waiting_room(
-    placement: Placement,
-) {
+async fn whoever_has_a_code_can_buy_before_the_sale_opens_and_without_the_waiting_room(placement: Placement) {
     let server = placement.server().await;
     let olga = server.token("olga", "organizer").await;
     let mut request = example();
     placement.apply(&mut request);
     request["opens_at"] = json!("2999-01-01T00:00:00Z");
     request["queue"] = json!({"admit_per_minute": 60});
-    let created = server
-        .post("/api/v1/events", &olga, request)
-        .await
-        .expect(201);
+    let created = server.post("/api/v1/events", &olga, request).await.expect(201);
     let event = created["event_id"].as_str().expect("an id");
     let early = json!({
         "name": "Members", "code": "MEMBERS", "opens_at": "2020-01-01T00:00:00Z", "tickets": 3, "tickets_each": 2,
@@ -290,18 +258,12 @@ async fn whoever_has_a_code_can_buy_before_the_sale_opens_and_without_the_waitin
     refused.refused(403, "PASS_REQUIRED");
     let refused = server.post(RESERVE, &ann, want(3, json!("MEMBERS"))).await;
     assert_eq!(refused.refused(409, "VOUCHER_USED_UP")["left"], 2);
-    let order = server
-        .post(RESERVE, &ann, want(2, json!("members")))
-        .await
-        .expect(201);
+    let order = server.post(RESERVE, &ann, want(2, json!("members"))).await.expect(201);
     assert_eq!(order["price"]["amount"], 18_000);
     let ben = server.token("ben", "buyer").await;
     let refused = server.post(RESERVE, &ben, want(2, json!("MEMBERS"))).await;
     assert_eq!(refused.refused(409, "VOUCHER_USED_UP")["left"], 1);
-    server
-        .post(RESERVE, &ben, want(1, json!("MEMBERS")))
-        .await
-        .expect(201);
+    server.post(RESERVE, &ben, want(1, json!("MEMBERS"))).await.expect(201);
 }
 
 in_both_placements!(what_is_wrong_with_a_voucher_is_said_at_its_field);
@@ -318,10 +280,7 @@ async fn what_is_wrong_with_a_voucher_is_said_at_its_field(placement: Placement)
         ("code", json!({"code": "po-ster"})),
         ("code", json!({"code": "A-B-C"})),
         ("code", json!({"code": "OTHER", "single_codes": 5})),
-        (
-            "single_codes",
-            json!({"code": null, "single_codes": 100_001}),
-        ),
+        ("single_codes", json!({"code": null, "single_codes": 100_001})),
         (
             "discount.share",
             json!({"code": "OTHER", "discount": {"share": 10_001}}),
@@ -331,16 +290,10 @@ async fn what_is_wrong_with_a_voucher_is_said_at_its_field(placement: Placement)
             json!({"code": "OTHER", "discount": {"share": 1, "price": 1}}),
         ),
         ("discount", json!({"code": "OTHER", "discount": {}})),
-        (
-            "categories[0]",
-            json!({"code": "OTHER", "categories": ["Z"]}),
-        ),
+        ("categories[0]", json!({"code": "OTHER", "categories": ["Z"]})),
         ("seats[0]", json!({"code": "OTHER", "seats": ["A-3-1"]})),
         ("seats[0]", json!({"code": "OTHER", "seats": ["Floor-1-1"]})),
-        (
-            "ends_at",
-            json!({"code": "OTHER", "ends_at": "2020-01-01T00:00:00Z"}),
-        ),
+        ("ends_at", json!({"code": "OTHER", "ends_at": "2020-01-01T00:00:00Z"})),
         ("tickets", json!({"code": "OTHER", "tickets": 0})),
     ] {
         let mut request = good.clone();
@@ -355,10 +308,7 @@ async fn what_is_wrong_with_a_voucher_is_said_at_its_field(placement: Placement)
     let want = json!({"event_id": event, "seat_ids": ["A-2-1"], "voucher": "POSTER"});
     let order = server.post(RESERVE, &ann, want).await.expect(201);
     let end = json!({"ends_at": "2020-01-01T00:00:00Z"});
-    server
-        .patch(&format!("{path}/1"), &olga, end)
-        .await
-        .expect(200);
+    server.patch(&format!("{path}/1"), &olga, end).await.expect(200);
     let shown = server.get(&order_path(&order), &ann).await.expect(200);
     assert_eq!(shown["price"]["amount"], 4_000);
     let refused = server

@@ -29,10 +29,7 @@ const PUSH_TOKEN: &str = "00ff17";
 struct Google(Mutex<Vec<String>>);
 
 impl GoogleTransport for Google {
-    fn post<'a>(
-        &'a self,
-        request: GoogleRequest<'a>,
-    ) -> BoxFuture<'a, Result<(u16, Vec<u8>), String>> {
+    fn post<'a>(&'a self, request: GoogleRequest<'a>) -> BoxFuture<'a, Result<(u16, Vec<u8>), String>> {
         let mut stored = self.0.lock().expect("no panic");
         let (status, body) = match request {
             GoogleRequest::Token { .. } => {
@@ -56,7 +53,8 @@ impl GoogleTransport for Google {
 
 async fn server(chain: &Chain) -> TestServer {
     let key = String::from_utf8(chain.read("pass.key")).expect("a text");
-    let account = json!({"type": "service_account", "client_email": "a@b.example", "private_key_id": "c", "private_key": key});
+    let account =
+        json!({"type": "service_account", "client_email": "a@b.example", "private_key_id": "c", "private_key": key});
     let google = ServiceAccount::read(account.to_string().as_bytes(), "17");
     let keys = WalletKeys {
         apple: Some(chain.certificate()),
@@ -90,10 +88,7 @@ fn file(archive: &[u8], name: &str) -> Vec<u8> {
 
 fn pass(answer: &Answer) -> Value {
     assert_eq!(answer.status, 200, "{}", answer.json());
-    assert_eq!(
-        answer.header("content-type"),
-        "application/vnd.apple.pkpass"
-    );
+    assert_eq!(answer.header("content-type"), "application/vnd.apple.pkpass");
     serde_json::from_slice(&file(&answer.bytes, "pass.json")).expect("JSON")
 }
 
@@ -104,39 +99,16 @@ async fn a_pass_names_its_own_days_and_no_block_and_a_donation_has_none() {
     festival.server = server(&chain).await;
     festival.olga = festival.server.token("olga", "organizer").await;
     festival.publish(|_| ()).await;
-    let (server, ann) = (
-        &festival.server,
-        festival.server.token("ann", "buyer").await,
-    );
-    let (order, _) = festival
-        .buy(&ann, &[("Saturday", 1), ("Donation", 1)])
-        .await;
-    let pass = pass(
-        &server
-            .get(&format!("/api/v1/orders/{order}/apple-wallet"), &ann)
-            .await,
-    );
+    let (server, ann) = (&festival.server, festival.server.token("ann", "buyer").await);
+    let (order, _) = festival.buy(&ann, &[("Saturday", 1), ("Donation", 1)]).await;
+    let pass = pass(&server.get(&format!("/api/v1/orders/{order}/apple-wallet"), &ann).await);
     let time = |value: &Value| catalogue::text::parse_time(value.as_str().expect("a time"));
     let second = |value: &Value| time(value).map(|at| at.0 / 1_000);
-    assert_eq!(
-        second(&pass["relevantDate"]),
-        second(&festival.at_hour(124).into())
-    );
-    assert_eq!(
-        second(&pass["expirationDate"]),
-        second(&festival.at_hour(138).into())
-    );
-    let fields = pass["eventTicket"]["auxiliaryFields"]
-        .as_array()
-        .expect("fields");
-    let fields: Value = fields
-        .iter()
-        .map(|it| json!([it["label"], it["value"]]))
-        .collect();
-    assert_eq!(
-        fields,
-        json!([["Type", "Saturday – Adult"], ["Valid on", "Saturday"]])
-    );
+    assert_eq!(second(&pass["relevantDate"]), second(&festival.at_hour(124).into()));
+    assert_eq!(second(&pass["expirationDate"]), second(&festival.at_hour(138).into()));
+    let fields = pass["eventTicket"]["auxiliaryFields"].as_array().expect("fields");
+    let fields: Value = fields.iter().map(|it| json!([it["label"], it["value"]])).collect();
+    assert_eq!(fields, json!([["Type", "Saturday – Adult"], ["Valid on", "Saturday"]]));
 
     let (_, tickets) = festival.buy(&ann, &[("Weekend", 1)]).await;
     let phone = Phone::new(server, &tickets[0], &ann).await;
@@ -149,10 +121,7 @@ async fn a_pass_names_its_own_days_and_no_block_and_a_donation_has_none() {
     assert!(phone.updated(&tag).await.is_some());
     let weekend = phone.latest().await;
     assert_eq!(weekend["relevantDate"], Value::Null);
-    let intervals = weekend["relevantDates"]
-        .as_array()
-        .expect("intervals")
-        .iter();
+    let intervals = weekend["relevantDates"].as_array().expect("intervals").iter();
     let intervals = intervals.flat_map(|it| [second(&it["startDate"]), second(&it["endDate"])]);
     let hours = [100, 114, 121, 145, 145, 147, 148, 162];
     assert_eq!(
@@ -176,10 +145,7 @@ impl<'a> Phone<'a> {
         Self {
             server,
             ticket,
-            token: pass["authenticationToken"]
-                .as_str()
-                .expect("a token")
-                .to_owned(),
+            token: pass["authenticationToken"].as_str().expect("a token").to_owned(),
         }
     }
 
@@ -217,9 +183,7 @@ impl<'a> Phone<'a> {
         let request = Request::get(path)
             .header("authorization", format!("ApplePass {}", self.token))
             .header("if-modified-since", date);
-        self.server
-            .send(request.body(Body::empty()).expect("a request"))
-            .await
+        self.server.send(request.body(Body::empty()).expect("a request")).await
     }
 
     async fn latest(&self) -> Value {
@@ -233,10 +197,7 @@ async fn a_buyer_adds_tickets_that_say_what_the_printed_ones_say() {
     let Some(chain) = Chain::new() else { return };
     let server = server(&chain).await;
     let event = event(&server).await;
-    let (ann, ben) = (
-        server.token("ann", "buyer").await,
-        server.token("ben", "buyer").await,
-    );
+    let (ann, ben) = (server.token("ann", "buyer").await, server.token("ben", "buyer").await);
     let (order, tickets) = server.buy(&event, &ann, best_in("A", 2)).await;
     let ticket = format!("/api/v1/tickets/{}", tickets[0]);
     let shown = server.get(&ticket, &ann).await.expect(200);
@@ -255,10 +216,7 @@ async fn a_buyer_adds_tickets_that_say_what_the_printed_ones_say() {
     let google = format!("{ticket}/google-wallet");
     let link = server.get(&google, &ann).await.expect(200);
     let url = link["url"].as_str().expect("an address");
-    assert!(
-        url.starts_with("https://pay.google.com/gp/v/save/"),
-        "{url}"
-    );
+    assert!(url.starts_with("https://pay.google.com/gp/v/save/"), "{url}");
     assert!(url.len() <= 1_800, "{url}");
     // Google has the first ticket already, and fails on the second, whose link then contains it.
     for (ticket, is_short) in tickets.iter().zip([true, false]) {
@@ -278,10 +236,7 @@ async fn a_buyer_adds_tickets_that_say_what_the_printed_ones_say() {
 
     let olga = server.token("olga", "organizer").await;
     let refund = json!({"ticket_ids": [tickets[0]]});
-    server
-        .post(&format!("{order}/refund"), &olga, refund)
-        .await
-        .expect(202);
+    server.post(&format!("{order}/refund"), &olga, refund).await.expect(202);
     // The seat's shard learns of the refund a moment later.
     while server.get(&ticket, &ann).await.expect(200)["status"] != "void" {
         tokio::time::sleep(std::time::Duration::from_millis(5)).await;
@@ -303,11 +258,7 @@ async fn a_bundle_has_at_most_ten_passes() {
         .await;
     let ann = server.token("ann", "buyer").await;
     let (order, tickets) = server.buy(&event, &ann, best_in("A", 11)).await;
-    let part = async |query: &str| {
-        server
-            .get(&format!("{order}/apple-wallet{query}"), &ann)
-            .await
-    };
+    let part = async |query: &str| server.get(&format!("{order}/apple-wallet{query}"), &ann).await;
     let first = zip::ZipArchive::new(Cursor::new(part("").await.bytes));
     assert_eq!(first.expect("an archive").len(), 10);
     assert_eq!(pass(&part("?part=2").await)["serialNumber"], tickets[10]);
@@ -343,11 +294,7 @@ async fn a_phone_is_told_of_changes_and_fetches_them() {
     assert_eq!(phone.updated(&tag).await, None);
     let first = phone.latest_since("Fri, 01 Jan 2100 00:00:00 GMT").await;
     assert_eq!(first.status, 200);
-    assert!(
-        pass(&first)
-            .to_string()
-            .contains("You can transfer tickets online.")
-    );
+    assert!(pass(&first).to_string().contains("You can transfer tickets online."));
     let version = first.header("last-modified");
     assert_eq!(phone.latest_since(&version).await.status, 304);
 
@@ -356,31 +303,19 @@ async fn a_phone_is_told_of_changes_and_fetches_them() {
     let change = with_json("PATCH", &format!("/api/v1/events/{event}"), &olga, &later);
     server.send(change).await.expect(200);
     let (sender, mut notices) = mpsc::unbounded_channel();
-    let told = tokio::spawn(serve_notices(
-        server.context.clone(),
-        Arc::new(Pushes(sender)),
-    ));
+    let told = tokio::spawn(serve_notices(server.context.clone(), Arc::new(Pushes(sender))));
     assert_eq!(notices.recv().await, Some(vec![0x00, 0xff, 0x17]));
     assert!(phone.updated(&tag).await.is_some());
-    assert_eq!(
-        phone.latest().await["relevantDate"],
-        "2030-12-19T20:00:00+01:00"
-    );
+    assert_eq!(phone.latest().await["relevantDate"], "2030-12-19T20:00:00+01:00");
     told.abort();
     let moved = phone.latest_since(&version).await;
     assert_eq!(moved.status, 200);
 
     // Somebody has photographed the code. Whoever has the old file does not get the new one.
     let path = format!("/api/v1/tickets/{}/renew", tickets[0]);
-    server
-        .post(&path, &ann, json!({"revision": 0}))
-        .await
-        .expect(200);
+    server.post(&path, &ann, json!({"revision": 0})).await.expect(200);
     let old = pass(&phone.latest_since(&moved.header("last-modified")).await);
-    assert_eq!(
-        (&old["voided"], &old["barcodes"]),
-        (&json!(true), &json!([]))
-    );
+    assert_eq!((&old["voided"], &old["barcodes"]), (&json!(true), &json!([])));
     let renewed = Phone::new(&server, &tickets[0], &ann).await;
     assert_ne!(renewed.token, phone.token);
     assert_eq!(renewed.latest().await["voided"], Value::Null);
@@ -405,10 +340,7 @@ async fn without_certificates_there_are_no_wallets() {
         format!("/api/v1/tickets/{}/google-wallet", tickets[0]),
         format!("/api/apple-wallet/v1/passes/{PASS_TYPE}/{}", tickets[0]),
     ] {
-        server
-            .get(&path, &ann)
-            .await
-            .refused(404, "WALLET_UNAVAILABLE");
+        server.get(&path, &ann).await.refused(404, "WALLET_UNAVAILABLE");
     }
 }
 

@@ -39,11 +39,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     }
 }
 
-async fn print_records(
-    args: &Args,
-    client: &AdminClient,
-    since_ms: u64,
-) -> Result<ExitCode, CliError> {
+async fn print_records(args: &Args, client: &AdminClient, since_ms: u64) -> Result<ExitCode, CliError> {
     let (mut from, mut expected) = (0, 1);
     loop {
         let path = format!("/admin/trail?from={from}&since_ms={since_ms}");
@@ -95,7 +91,5 @@ pub(crate) fn since_ms(text: &str) -> Result<u64, CliError> {
 /// This machine's time, in milliseconds since the Unix epoch.
 pub(crate) fn now_ms() -> u64 {
     let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
-    now.map_or(0, |since| {
-        u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
-    })
+    now.map_or(0, |since| u64::try_from(since.as_millis()).unwrap_or(u64::MAX))
 }

@@ -43,9 +43,7 @@ pub struct Encryption {
 impl Encryption {
     fn transfer(&self) -> Result<Transfer, CliError> {
         let key_file = self.key_file.as_deref();
-        Ok(Transfer::new(
-            key_file.filter(|path| *path != Path::new("none")),
-        )?)
+        Ok(Transfer::new(key_file.filter(|path| *path != Path::new("none")))?)
     }
 
     /// For a new backup of these nodes, whose own key is the default.
@@ -74,11 +72,7 @@ pub struct Source {
 
 impl Source {
     /// The backup that the arguments mean, and the means to read it.
-    async fn select(
-        &self,
-        from: &Location,
-        time: Option<jiff::Timestamp>,
-    ) -> Result<(Location, Transfer), CliError> {
+    async fn select(&self, from: &Location, time: Option<jiff::Timestamp>) -> Result<(Location, Transfer), CliError> {
         let (transfer, cluster) = (self.encryption.transfer()?, self.cluster);
         let backup = repository::select(from, &transfer, Selection { time, cluster }).await?;
         if let Some(cluster) = cluster
@@ -233,9 +227,7 @@ impl Args {
             Self::Restore { config, .. } if config.len() == 1 => Some(&config[0]),
             Self::SignInLink { config, .. }
             | Self::Reconcile {
-                config,
-                admin: None,
-                ..
+                config, admin: None, ..
             } => config.as_deref(),
             _ => None,
         }
@@ -253,11 +245,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
             let transfer = encryption.transfer_for(&admin).await?;
             print_created(&transfer.create(&to, &admin, since.as_ref()).await?, &to);
         }
-        Args::Verify {
-            from,
-            sha256,
-            source,
-        } => {
+        Args::Verify { from, sha256, source } => {
             let (from, transfer) = source.select(&from, None).await?;
             verify(&from, &transfer, sha256.as_deref()).await?;
         }
@@ -278,9 +266,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         } => {
             let configs = load_configs(&config)?;
             let key_file = &mut source.encryption.key_file;
-            *key_file = key_file
-                .take()
-                .or_else(|| configs[0].backup.key_file.clone());
+            *key_file = key_file.take().or_else(|| configs[0].backup.key_file.clone());
             let (from, transfer) = source.select(&from, time).await?;
             let at = at.or(time.map(RestorePoint::Time));
             restore(&from, &transfer, &configs, at, erased.as_deref()).await?;
@@ -358,9 +344,7 @@ fn print_created(created: &Created, to: &Location) {
     manifest.violations.iter().for_each(print_violation);
     print_gaps(manifest);
     for error in &created.not_alarmed {
-        print_line(&format!(
-            "WARNING: a node raises no alarm about it: {error}"
-        ));
+        print_line(&format!("WARNING: a node raises no alarm about it: {error}"));
     }
 }
 
@@ -391,11 +375,7 @@ fn print_gaps(manifest: &Manifest) {
     }
 }
 
-async fn verify(
-    from: &Location,
-    transfer: &Transfer,
-    sha256: Option<&str>,
-) -> Result<(), CliError> {
+async fn verify(from: &Location, transfer: &Transfer, sha256: Option<&str>) -> Result<(), CliError> {
     let local = transfer.fetch(from).await?;
     let chain = Chain::open(&local.dir)?;
     let newest = chain.newest();
@@ -485,9 +465,7 @@ fn summary(location: &dyn Display, manifest: &Manifest) -> String {
         "  lacks files"
     };
     let lost = manifest.lost_shards.iter();
-    let lost: String = lost
-        .map(|shard| format!("  shard {shard} without majority"))
-        .collect();
+    let lost: String = lost.map(|shard| format!("  shard {shard} without majority")).collect();
     format!(
         "{location}  {}  {kind}  {} groups  {} bytes{mark}{lack}{lost}",
         manifest.created_at,
@@ -528,9 +506,7 @@ pub(crate) async fn restore(
     let (manifest, _) = Manifest::read(&local.dir)?;
     let erased = match erased {
         Some(erased) => Some(erased),
-        None => {
-            repository::saved_erasures(from, &manifest, transfer, configs[0].cluster_id).await?
-        }
+        None => repository::saved_erasures(from, &manifest, transfer, configs[0].cluster_id).await?,
     };
     let grants = repository::saved_grants(from, &manifest, transfer, configs[0].cluster_id).await?;
     let result = restore::restore(&local.dir, configs, at, erased.as_ref(), &grants).await?;
@@ -583,8 +559,7 @@ fn print_sign_in_link(email: &str, config: Option<&Path>) -> Result<(), CliError
     let address = address.map_err(|why| CliError::Invalid(format!("{email}: {why}")))?;
     let config = load_config(config)?;
     if config.origin_cluster_id() == config.cluster_id {
-        let why =
-            "these are not the settings of a restored cluster. Sign in with a code or a passkey";
+        let why = "these are not the settings of a restored cluster. Sign in with a code or a passkey";
         return Err(CliError::Invalid(why.to_owned()));
     }
     print_line(&sign_in_link(&config, &address.to_string())?);

@@ -21,8 +21,7 @@ pub struct Args {
 /// The directory is kept after an error.
 pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     let dir = tempfile::Builder::new().prefix("usher-bench-").tempdir();
-    let dir = dir
-        .map_err(|error| CliError::Failed(format!("cannot use a temporary directory: {error}")))?;
+    let dir = dir.map_err(|error| CliError::Failed(format!("cannot use a temporary directory: {error}")))?;
     // The instructions for the watch's requests would be counted. Its one node gets one request at a time, each with a deadline.
     let is_watched = !matches!(args.command, Command::Counts(_));
     let limit = Duration::from_secs(args.stall_seconds.into());
@@ -34,10 +33,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     let Err(error) = result else {
         return Ok(ExitCode::SUCCESS);
     };
-    let is_empty = dir
-        .path()
-        .read_dir()
-        .is_ok_and(|mut files| files.next().is_none());
+    let is_empty = dir.path().read_dir().is_ok_and(|mut files| files.next().is_none());
     if is_empty || matches!(error, Error::NotPositive(_)) {
         return Err(CliError::Failed(error.to_string()));
     }

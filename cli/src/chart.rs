@@ -78,9 +78,7 @@ fn read(file: &Path, stage: Option<&str>) -> Result<Imported, CliError> {
         path: file.to_owned(),
         source,
     })?;
-    let name = file
-        .file_stem()
-        .map_or("Hall".into(), |name| name.to_string_lossy());
+    let name = file.file_stem().map_or("Hall".into(), |name| name.to_string_lossy());
     let stage = stage.map(Side::parse).transpose();
     let stage = stage.map_err(|fault| CliError::Failed(fault.to_string()))?;
     let options = Options {

@@ -181,10 +181,7 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
     let clean = matches!(&outcome, Ok(report) if report.all_held());
     match temporary {
         Some(temporary) if clean || matches!(outcome, Err(Error::Interrupted)) => drop(temporary),
-        Some(temporary) => print_line(&format!(
-            "data and logs are kept in {}",
-            temporary.keep().display()
-        )),
+        Some(temporary) => print_line(&format!("data and logs are kept in {}", temporary.keep().display())),
         None => {}
     }
     let report = outcome?;
@@ -211,9 +208,7 @@ async fn show(options: &Options, keep: bool) -> Result<Report, Error> {
 /// Prints the addresses of all nodes, and waits for Ctrl-C.
 pub(super) async fn keep_running(cluster: &Cluster) {
     for node in cluster.node_infos() {
-        let pid = node
-            .pid
-            .map_or_else(|| "-".to_owned(), |pid| pid.to_string());
+        let pid = node.pid.map_or_else(|| "-".to_owned(), |pid| pid.to_string());
         print_line(&format!(
             "{}  admin {}  pid {pid}  {}",
             node.url,
@@ -226,10 +221,7 @@ pub(super) async fn keep_running(cluster: &Cluster) {
 }
 
 /// The requested directory, or a temporary one that is deleted when the second value is dropped.
-pub(super) fn directory(
-    wanted: Option<&Path>,
-    prefix: &str,
-) -> Result<(PathBuf, Option<tempfile::TempDir>), Error> {
+pub(super) fn directory(wanted: Option<&Path>, prefix: &str) -> Result<(PathBuf, Option<tempfile::TempDir>), Error> {
     if let Some(dir) = wanted {
         let dir = std::path::absolute(dir).map_err(|source| Error::File {
             path: dir.to_owned(),

@@ -80,10 +80,7 @@ async fn create_examples(addresses: &[SocketAddr]) -> Result<Play, Error> {
     let concert = events::concert(&stadium, OPENS_IN_MS);
     open_event::create_with_key(addresses, &concert, &second).await?;
     let door = open_event::setup_door(addresses, &opened, events::DOOR).await?;
-    Ok(Play {
-        id: opened.id,
-        door,
-    })
+    Ok(Play { id: opened.id, door })
 }
 
 /// Prints the node's addresses and commands to try. `play` is `None` after a restart.

@@ -22,10 +22,7 @@ pub enum CliError {
     #[error("{0}")]
     Invalid(String),
     #[error("{path}: {source}")]
-    File {
-        path: PathBuf,
-        source: std::io::Error,
-    },
+    File { path: PathBuf, source: std::io::Error },
     #[error(transparent)]
     Admin(#[from] AdminError),
     #[error("{0}")]

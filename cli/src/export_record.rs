@@ -66,9 +66,7 @@ impl std::fmt::Debug for PostgresArgs {
 
 pub async fn run(Args::Postgres(args): Args) -> Result<ExitCode, CliError> {
     let url = match (args.url_file, args.url) {
-        (Some(path), _) => {
-            std::fs::read_to_string(&path).map_err(|source| CliError::File { path, source })?
-        }
+        (Some(path), _) => std::fs::read_to_string(&path).map_err(|source| CliError::File { path, source })?,
         (None, Some(url)) => url,
         (None, None) => {
             let why = "name the database with --url, --url-file or USHER_POSTGRES_URL";

@@ -115,18 +115,15 @@ fn code_in_address(text: &str) -> String {
 
 /// The given certificate, or the relay's own, which it keeps, so that phones trust it after a restart.
 fn certificate(args: &Args) -> Result<(Vec<u8>, Vec<u8>), String> {
-    let read =
-        |path: &Path| std::fs::read(path).map_err(|error| format!("{}: {error}", path.display()));
+    let read = |path: &Path| std::fs::read(path).map_err(|error| format!("{}: {error}", path.display()));
     if let (Some(certificate), Some(key)) = (&args.certificate, &args.key) {
         return Ok((read(certificate)?, read(key)?));
     }
     let [chain, key] = ["certificate.pem", "certificate-key.pem"].map(|name| args.dir.join(name));
     if !key.exists() {
-        let (new_chain, new_key) =
-            certificate_for(vec![args.host.clone()]).map_err(|error| error.to_string())?;
+        let (new_chain, new_key) = certificate_for(vec![args.host.clone()]).map_err(|error| error.to_string())?;
         // The key comes last, so that a pair is complete if the key exists.
-        durable_file::replace_from(&chain, new_chain.as_slice(), PUBLIC)
-            .map_err(|error| error.to_string())?;
+        durable_file::replace_from(&chain, new_chain.as_slice(), PUBLIC).map_err(|error| error.to_string())?;
         durable_file::replace(&key, &new_key).map_err(|error| error.to_string())?;
     }
     Ok((read(&chain)?, read(&key)?))

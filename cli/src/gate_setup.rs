@@ -83,9 +83,7 @@ fn print_setup(setup: &GateSetupView) -> Result<(), CliError> {
 
 /// Prints what a phone scans to become the scanner of a door.
 pub(super) fn print_code(door: &str, content: &str) -> Result<(), CliError> {
-    print_line(&format!(
-        "\n{door}: scan this code with the steward's phone\n"
-    ));
+    print_line(&format!("\n{door}: scan this code with the steward's phone\n"));
     print_line(&ticket_files::code_text(content).map_err(CliError::Failed)?);
     print_line(content);
     Ok(())

@@ -89,9 +89,7 @@ async fn try_spread_leaders(client: &AdminClient) -> Result<bool, CliError> {
     let members = members::fetch(client).await?;
     let has_leader_preference = |group: &GroupPlacementView| group.wanted_leader.is_some();
     match members.placement {
-        0 => Err(CliError::Failed(
-            "its members are not registered yet".to_owned(),
-        )),
+        0 => Err(CliError::Failed("its members are not registered yet".to_owned())),
         1 if members.nodes.len() > 1 && !members.groups.iter().any(has_leader_preference) => {
             client.post("/admin/rebalance", "{}").await?;
             Ok(true)

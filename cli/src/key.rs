@@ -101,14 +101,8 @@ async fn create(args: Create) -> Result<ExitCode, CliError> {
         None => None,
     };
     let old = old.as_ref();
-    let role = args
-        .role
-        .or_else(|| Some(old?.role.clone()))
-        .unwrap_or_default();
-    let name = args
-        .name
-        .or_else(|| Some(old?.name.clone()))
-        .unwrap_or_default();
+    let role = args.role.or_else(|| Some(old?.role.clone())).unwrap_or_default();
+    let name = args.name.or_else(|| Some(old?.name.clone())).unwrap_or_default();
     let mut request = json!({
         "id": id,
         "hash": catalogue::text::hex(&key.hash()),
@@ -149,15 +143,12 @@ async fn find(client: &AdminClient, id: &str) -> Result<KeyView, CliError> {
 /// Generates the key on this machine, so that the secret is never sent: the cluster receives only its hash.
 fn generate() -> Result<ApiKey, CliError> {
     let mut random = [0; 40];
-    getrandom::fill(&mut random)
-        .map_err(|error| CliError::Failed(format!("no random bytes: {error}")))?;
+    getrandom::fill(&mut random).map_err(|error| CliError::Failed(format!("no random bytes: {error}")))?;
     Ok(ApiKey::from_random(&random))
 }
 
 async fn list(args: List) -> Result<ExitCode, CliError> {
-    let keys: Vec<KeyView> = AdminClient::new(&args.admin)?
-        .get_json("/admin/keys")
-        .await?;
+    let keys: Vec<KeyView> = AdminClient::new(&args.admin)?.get_json("/admin/keys").await?;
     if args.json {
         print_line(&serde_json::to_string(&keys).expect("keys are plain data"));
         return Ok(ExitCode::SUCCESS);
@@ -165,12 +156,8 @@ async fn list(args: List) -> Result<ExitCode, CliError> {
     print_line("id                role       state    expires or revoked        name");
     for key in keys {
         let end = key.revoked_at.or(key.expires_at);
-        let event = key
-            .event
-            .map_or(String::new(), |event| format!(" (event {event})"));
-        let house = key
-            .house
-            .map_or(String::new(), |house| format!(" (house {house})"));
+        let event = key.event.map_or(String::new(), |event| format!(" (event {event})"));
+        let house = key.house.map_or(String::new(), |house| format!(" (house {house})"));
         print_line(&format!(
             "{}  {:<9}  {:<7}  {:<24}  {}{event}{house}",
             key.id,

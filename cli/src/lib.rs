@@ -89,12 +89,7 @@ pub mod parts {
 /// Exit codes: 0 success; 1 failed, refused, or a promise was broken; 2 invalid command line or
 /// configuration; 3 a node could not be reached; 4 the node was stuck and has to be started again.
 #[derive(Debug, Parser)]
-#[command(
-    name = "usher",
-    version,
-    verbatim_doc_comment,
-    arg_required_else_help = true
-)]
+#[command(name = "usher", version, verbatim_doc_comment, arg_required_else_help = true)]
 pub struct Cli {
     #[command(flatten)]
     identity: identity::Args,
@@ -208,14 +203,9 @@ pub fn run_to_exit(command: impl Future<Output = Result<ExitCode, CliError>>) ->
     run_with_log(DEFAULT_LOG_FILTER, command)
 }
 
-fn run_with_log(
-    default_filter: &str,
-    command: impl Future<Output = Result<ExitCode, CliError>>,
-) -> ExitCode {
+fn run_with_log(default_filter: &str, command: impl Future<Output = Result<ExitCode, CliError>>) -> ExitCode {
     init_logging(default_filter);
-    let runtime = tokio::runtime::Builder::new_multi_thread()
-        .enable_all()
-        .build();
+    let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build();
     let result = match runtime {
         Ok(runtime) => {
             let result = runtime.block_on(command);
@@ -223,9 +213,7 @@ fn run_with_log(
             runtime.shutdown_background();
             result
         }
-        Err(error) => Err(CliError::Failed(format!(
-            "cannot start the runtime: {error}"
-        ))),
+        Err(error) => Err(CliError::Failed(format!("cannot start the runtime: {error}"))),
     };
     result.unwrap_or_else(|error| {
         // Standard error may be closed; the exit code still shows the failure.
@@ -340,13 +328,8 @@ pub(crate) fn print_line(line: &str) {
 }
 
 /// Writes a table to standard output, which people send to a file.
-pub(crate) fn print_table(
-    table: &spreadsheets::Table,
-    kind: spreadsheets::Kind,
-) -> Result<(), CliError> {
-    let file = table
-        .write(kind)
-        .map_err(|error| CliError::Failed(error.to_string()))?;
+pub(crate) fn print_table(table: &spreadsheets::Table, kind: spreadsheets::Kind) -> Result<(), CliError> {
+    let file = table.write(kind).map_err(|error| CliError::Failed(error.to_string()))?;
     // Fails if the reader has exited, as in `print_line`.
     let _ = std::io::stdout().write_all(&file);
     Ok(())
@@ -356,11 +339,7 @@ pub(crate) fn print_table(
 pub(crate) fn write_private(path: &std::path::Path, bytes: &[u8]) -> std::io::Result<()> {
     use std::os::unix::fs::OpenOptionsExt;
     let mut options = std::fs::OpenOptions::new();
-    let mut file = options
-        .write(true)
-        .create_new(true)
-        .mode(0o600)
-        .open(path)?;
+    let mut file = options.write(true).create_new(true).mode(0o600).open(path)?;
     file.write_all(bytes)?;
     file.sync_all()
 }
@@ -385,8 +364,7 @@ const TRIAL_LOG_FILTER: &str = "warn,openraft=off";
 /// are also kept in memory for `usher debug bundle`, and spans of traced requests are passed to the
 /// OpenTelemetry exporter.
 fn init_logging(default_filter: &str) {
-    let filter =
-        EnvFilter::try_from_default_env().unwrap_or_else(|_| EnvFilter::new(default_filter));
+    let filter = EnvFilter::try_from_default_env().unwrap_or_else(|_| EnvFilter::new(default_filter));
     let lines = tracing_subscriber::fmt::layer().with_writer(std::io::stderr);
     let json = std::env::var_os("USHER_LOG").is_some_and(|value| value == "json");
     let stderr = if json {

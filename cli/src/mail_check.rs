@@ -33,11 +33,7 @@ pub enum Args {
 }
 
 pub async fn run(args: Args) -> Result<ExitCode, CliError> {
-    let Args::Check {
-        address,
-        config,
-        set,
-    } = args;
+    let Args::Check { address, config, set } = args;
     let config = Layers::from_process(config, set).resolve()?.config;
     let missing = || ConfigError::Field {
         field: "mail",
@@ -86,8 +82,7 @@ pub(crate) fn test_mail(shop: &str, to: String) -> Result<(String, Message), Cli
         ..Message::default()
     };
     let mut random = [0; 16];
-    getrandom::fill(&mut random)
-        .map_err(|error| CliError::Failed(format!("no random numbers: {error}")))?;
+    getrandom::fill(&mut random).map_err(|error| CliError::Failed(format!("no random numbers: {error}")))?;
     Ok((format!("check.{}", text::hex(&random)), message))
 }
 

@@ -98,9 +98,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
                 has_succeeded: outcome == "succeeded",
             };
             let (client, body) = (AdminClient::new(&admin)?, serde_json::json!(request));
-            client
-                .post("/admin/payments/decide", &body.to_string())
-                .await?;
+            client.post("/admin/payments/decide", &body.to_string()).await?;
             print_line(&format!("{} is recorded as {outcome}", request.id));
             Ok(ExitCode::SUCCESS)
         }
@@ -157,10 +155,7 @@ async fn reconcile(node: &AdminClient, since_ms: u64) -> Result<ExitCode, CliErr
         let again = compare(&Books::fetch(node, since_ms).await?);
         let lasting = again.differences.intersection(&found.differences);
         let differences = lasting.cloned().collect();
-        found = Comparison {
-            differences,
-            ..again
-        };
+        found = Comparison { differences, ..again };
     }
     for name in &found.unread_accounts {
         print_line(&format!(
@@ -179,9 +174,7 @@ async fn reconcile(node: &AdminClient, since_ms: u64) -> Result<ExitCode, CliErr
     ));
     if found.unreported > 0 {
         let count = found.unreported;
-        print_line(&format!(
-            "{count} payments are not in a settlement report yet"
-        ));
+        print_line(&format!("{count} payments are not in a settlement report yet"));
     }
     if !found.waiting.is_empty() {
         let count = found.waiting.len();
@@ -189,11 +182,9 @@ async fn reconcile(node: &AdminClient, since_ms: u64) -> Result<ExitCode, CliErr
             "{count} orders are waiting for the outcome of a movement of money"
         ));
     }
-    Ok(
-        if found.differences.is_empty() && found.unread_accounts.is_empty() {
-            ExitCode::SUCCESS
-        } else {
-            ExitCode::FAILURE
-        },
-    )
+    Ok(if found.differences.is_empty() && found.unread_accounts.is_empty() {
+        ExitCode::SUCCESS
+    } else {
+        ExitCode::FAILURE
+    })
 }

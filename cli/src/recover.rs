@@ -56,13 +56,9 @@ pub struct Args {
 }
 
 pub async fn run(args: Args) -> Result<ExitCode, CliError> {
-    let config = Layers::from_process(args.config.clone(), Vec::new())
-        .resolve()?
-        .config;
+    let config = Layers::from_process(args.config.clone(), Vec::new()).resolve()?.config;
     crate::serve::check_not_copied(args.config.as_deref())?;
-    let beside_old = args
-        .config
-        .map(|file| file.with_extension("recovered.toml"));
+    let beside_old = args.config.map(|file| file.with_extension("recovered.toml"));
     let new_file = args
         .write
         .or(beside_old)
@@ -174,9 +170,7 @@ fn print_recovery(recovery: &Recovery) {
         .groups
         .iter()
         .filter(|group| !group.is_complete || group.left_out > 0);
-    let (groups, times): (Vec<u32>, Vec<u64>) = affected
-        .map(|group| (group.group, group.last_at_ms))
-        .unzip();
+    let (groups, times): (Vec<u32>, Vec<u64>) = affected.map(|group| (group.group, group.last_at_ms)).unzip();
     print_line(&format!(
         "WHAT MAY BE LOST: the changes of groups {groups:?} after these entries, also confirmed ones, from {} on. Group 0 has \
          events, people and keys; the others have orders, payments, refunds and queue positions",

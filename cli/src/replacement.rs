@@ -36,24 +36,17 @@ pub(crate) async fn assign_id(data_dir: &Path, id: u64) -> Result<(), CliError> 
     if read_model.exists() {
         std::fs::remove_dir_all(&read_model).map_err(in_file(&read_model))?;
     }
-    tracing::warn!(
-        id,
-        "this node's former data is lost; it goes on under a new id"
-    );
+    tracing::warn!(id, "this node's former data is lost; it goes on under a new id");
     Ok(())
 }
 
 /// Runs this program again in the same process, so that its supervisor notices nothing. Returns only if that fails.
 pub(crate) fn restart() -> CliError {
     let error = match std::env::current_exe() {
-        Ok(program) => Command::new(program)
-            .args(std::env::args_os().skip(1))
-            .exec(),
+        Ok(program) => Command::new(program).args(std::env::args_os().skip(1)).exec(),
         Err(error) => error,
     };
-    CliError::Failed(format!(
-        "start this node again; it cannot do so by itself: {error}"
-    ))
+    CliError::Failed(format!("start this node again; it cannot do so by itself: {error}"))
 }
 
 fn in_file(path: &Path) -> impl FnOnce(io::Error) -> CliError {

@@ -39,12 +39,7 @@ pub enum Args {
     },
 }
 
-pub fn run(
-    Args::Replace {
-        config: file,
-        apply,
-    }: Args,
-) -> Result<ExitCode, CliError> {
+pub fn run(Args::Replace { config: file, apply }: Args) -> Result<ExitCode, CliError> {
     if !apply {
         print_line(LOSSES);
         print_line("Nothing was changed. To accept this, repeat the command with --apply");
@@ -66,9 +61,7 @@ pub fn run(
         return refused("it has no data, so the node takes the secret of its cluster");
     }
     if secret_fingerprint::matches_file(&config)? == Some(true) {
-        return refused(
-            "it has the secret of the settings already. Put the new one into them first",
-        );
+        return refused("it has the secret of the settings already. Put the new one into them first");
     }
     if let Some(shop) = shop_of(file.as_deref()) {
         renew_backup_key(&shop, &config)?;

@@ -77,14 +77,8 @@ async fn list(args: List) -> Result<(), CliError> {
         return Ok(());
     }
     for person in staff {
-        let name = person
-            .name
-            .map_or(String::new(), |name| format!("  ({name})"));
-        print_line(&format!(
-            "{:<28}  {}{name}",
-            person.roles.join(", "),
-            person.email
-        ));
+        let name = person.name.map_or(String::new(), |name| format!("  ({name})"));
+        print_line(&format!("{:<28}  {}{name}", person.roles.join(", "), person.email));
     }
     Ok(())
 }

@@ -70,10 +70,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
 
 /// Runs the node like [`run`], on the platform that `adapt` returns for the operating system's. Process tests
 /// replace the disk with it.
-pub async fn run_on(
-    args: Args,
-    adapt: impl FnOnce(Platform) -> Platform,
-) -> Result<ExitCode, CliError> {
+pub async fn run_on(args: Args, adapt: impl FnOnce(Platform) -> Platform) -> Result<ExitCode, CliError> {
     let hooks = Hooks {
         before_listening: async |_: &Server| Ok(()),
         backups: None,
@@ -106,9 +103,7 @@ pub(crate) async fn run_with(
     if args.join {
         settings.push("join=true".to_owned());
     }
-    let config = Layers::from_process(args.config.clone(), settings)
-        .resolve()?
-        .config;
+    let config = Layers::from_process(args.config.clone(), settings).resolve()?.config;
     crate::trial_marker::refuse_settings(&config)?;
     for warning in server::texts::install_texts(&config)? {
         tracing::warn!(%warning, "a part of `texts_dir` is ignored");
@@ -120,11 +115,7 @@ pub(crate) async fn run_with(
     let collector = config.telemetry.otlp.clone();
     if !collector.is_empty() {
         // Runs until the runtime is shut down at the end of the process.
-        tokio::spawn(telemetry::export(
-            collector,
-            origin,
-            &telemetry::SPAN_BUFFER,
-        ));
+        tokio::spawn(telemetry::export(collector, origin, &telemetry::SPAN_BUFFER));
     }
     let data_dir = config.data_dir.clone();
     match serve(&args, config, adapt, hooks).await {

@@ -33,9 +33,7 @@ impl ServiceManager {
         let timeout_us = timeout_us.and_then(|text| text.parse().ok());
         let pid = std::env::var("WATCHDOG_PID").ok();
         let is_for_this_process = pid.is_none_or(|pid| pid == std::process::id().to_string());
-        manager.watchdog_timeout = timeout_us
-            .filter(|_| is_for_this_process)
-            .map(Duration::from_micros);
+        manager.watchdog_timeout = timeout_us.filter(|_| is_for_this_process).map(Duration::from_micros);
         Some(manager)
     }
 

@@ -37,9 +37,7 @@ pub fn refuse_settings(config: &Config) -> Result<(), CliError> {
     refuse_directory(&config.data_dir)?;
     let ids = [config.cluster_id, config.origin_cluster_id()];
     match ids.iter().find(|id| id.as_u64_pair().0 == ID_PREFIX) {
-        Some(id) => Err(CliError::Invalid(format!(
-            "the cluster {id} is a trial, {ADVICE}"
-        ))),
+        Some(id) => Err(CliError::Invalid(format!("the cluster {id} is a trial, {ADVICE}"))),
         None => Ok(()),
     }
 }

@@ -41,10 +41,7 @@ pub enum Error {
     #[error(transparent)]
     Fetch(#[from] fetch::Error),
     #[error("{dir}: {source}")]
-    Directory {
-        dir: PathBuf,
-        source: offline::Error,
-    },
+    Directory { dir: PathBuf, source: offline::Error },
 }
 
 pub async fn run(args: Args) -> Result<ExitCode, Error> {
@@ -58,10 +55,7 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
     if !dirs.is_empty() {
         let payments = fetch::payments_of_all(&args.provider).await?;
         let report = offline::verify(&dirs, payments.as_deref()).await;
-        let report = report.map_err(|(dir, source)| Error::Directory {
-            dir,
-            source: *source,
-        })?;
+        let report = report.map_err(|(dir, source)| Error::Directory { dir, source: *source })?;
         report.lines().iter().for_each(|line| print_line(line));
         is_broken |= report.verdicts.is_broken();
     }

@@ -52,15 +52,10 @@ pub struct Args {
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
     #[error("{path}: {source}")]
-    File {
-        path: String,
-        source: std::io::Error,
-    },
+    File { path: String, source: std::io::Error },
     #[error("{url}: {why}")]
     Download { url: String, why: String },
-    #[error(
-        "{0} is the proof of one person, and not a draw: the address of a draw ends in /events/ID/queue/draw"
-    )]
+    #[error("{0} is the proof of one person, and not a draw: the address of a draw ends in /events/ID/queue/draw")]
     OnlyProof(String),
     #[error("this is the draw of another event: {0}")]
     OtherEvent(String),
@@ -84,8 +79,7 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
     let verified = match proof {
         // A shop that wants to hide its roster could answer with the proof of somebody else.
         Ok(_) if is_url => return Err(Error::OnlyProof(args.source)),
-        Ok(proof) => verify_proof(&proof)
-            .map(|proven| describe_proof(&proof.pseudonym, &proven, args.winners)),
+        Ok(proof) => verify_proof(&proof).map(|proven| describe_proof(&proof.pseudonym, &proven, args.winners)),
         Err(_) => match DrawFile::verify(content) {
             Ok(file) => {
                 if is_url && event_in(&args.source) != Some(file.event) {
@@ -130,10 +124,7 @@ fn describe(file: &DrawFile) {
     let event = text::id(file.event.0);
     print_line(&format!("The draw of event {event} is correct."));
     if file.moved() > 0 {
-        print_line(&format!(
-            "{} entries of large groups follow all others.",
-            file.moved()
-        ));
+        print_line(&format!("{} entries of large groups follow all others.", file.moved()));
     }
     describe_published(&file.draw);
 }
@@ -167,13 +158,9 @@ fn describe_published(draw: &Published) {
     ];
     lines.iter().for_each(|line| print_line(line));
     if draw.beacon == Beacon::Test {
-        print_line(
-            "This was a demonstration: anyone can compute the test beacon's values in advance.",
-        );
+        print_line("This was a demonstration: anyone can compute the test beacon's values in advance.");
     } else {
-        print_line(
-            "Compare the root with one that somebody has kept since before the value was published.",
-        );
+        print_line("Compare the root with one that somebody has kept since before the value was published.");
     }
 }
 
@@ -185,11 +172,7 @@ fn describe_person(pseudonym: &str, entrant: Entrant, draw: &Published, winners:
         draw.people
     ));
     if let Some(winners) = winners {
-        let not = if entrant.position < winners {
-            ""
-        } else {
-            "not "
-        };
+        let not = if entrant.position < winners { "" } else { "not " };
         print_line(&format!("This person is {not}among the {winners} winners."));
     }
 }
@@ -199,9 +182,7 @@ async fn download(url: &str) -> Result<Vec<u8>, Error> {
         url: url.to_owned(),
         why,
     };
-    let uri: Uri = url
-        .parse()
-        .map_err(|_| failed("this is not a URL".into()))?;
+    let uri: Uri = url.parse().map_err(|_| failed("this is not a URL".into()))?;
     if uri.scheme_str() == Some("https") && !has_authorities() {
         return Err(failed(NO_AUTHORITIES.to_owned()));
     }

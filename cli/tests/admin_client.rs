@@ -35,15 +35,9 @@ async fn a_failed_call_names_the_node_and_the_reason() {
         client.write_all(TLS_ALERT).await.unwrap();
     });
     let failure = async |path: &str| admin.get_bytes(path).await.unwrap_err();
-    assert!(matches!(
-        failure("/admin/keys/a b").await,
-        AdminError::Path(_)
-    ));
+    assert!(matches!(failure("/admin/keys/a b").await, AdminError::Path(_)));
     let text = failure("/admin/status").await.to_string();
-    assert!(
-        text.contains("If the node has [tls], set USHER_TLS_CA"),
-        "{text}"
-    );
+    assert!(text.contains("If the node has [tls], set USHER_TLS_CA"), "{text}");
     server.await.unwrap();
     let text = failure("/admin/status").await.to_string();
     let refused = format!("{node}: cannot connect to {node}: Connection refused");

@@ -19,8 +19,8 @@ use server::admin::AuditLogView;
 use server::admin::ReconcileOptions;
 use server::config::Config;
 use support::in_process::{
-    APPLY, Buyers, PaidOrder, SHARDS, TestCluster, TestProvider, await_ready, configs, open_event,
-    resume_at_start, successor_configs,
+    APPLY, Buyers, PaidOrder, SHARDS, TestCluster, TestProvider, await_ready, configs, open_event, resume_at_start,
+    successor_configs,
 };
 use support::{USHER, call};
 
@@ -78,10 +78,7 @@ async fn a_backup_taken_under_load_is_a_state_of_the_cluster_and_new_clusters_co
         let new = successor_configs(&root, size, &old_config, provider.address);
         let restored = restore(&dir, &new, None, None, &[]).await.unwrap().groups;
         for (restored, expected) in restored.iter().zip(&created.manifest.groups) {
-            assert_eq!(
-                (restored.index, &restored.digest),
-                (expected.index, &expected.digest)
-            );
+            assert_eq!((restored.index, &restored.digest), (expected.index, &expected.digest));
         }
         assert_eq!(restored.len(), usize::from(SHARDS) + 1);
 
@@ -94,10 +91,7 @@ async fn a_backup_taken_under_load_is_a_state_of_the_cluster_and_new_clusters_co
         new.await_ready().await;
         check_audit_log(&new, &created.manifest.cluster_id.to_string()).await;
         let (status, rewound) = read_feed(&new, end["next"].as_str().unwrap()).await;
-        assert_eq!(
-            (status, rewound["error"].as_str()),
-            (410, Some("FEED_REWOUND"))
-        );
+        assert_eq!((status, rewound["error"].as_str()), (410, Some("FEED_REWOUND")));
         let paid = paid_orders(&new).await;
         for order in &before {
             assert_eq!(paid.get(&order.order), Some(&order.tickets), "{order:?}");
@@ -116,9 +110,7 @@ async fn a_backup_taken_under_load_is_a_state_of_the_cluster_and_new_clusters_co
         }
         // The other two clusters are copies of the first one, and share its provider.
         let provider = (number == 0).then_some(provider.address);
-        let report = verify_nodes(&new.admin_addresses(), provider, TIMEOUT)
-            .await
-            .unwrap();
+        let report = verify_nodes(&new.admin_addresses(), provider, TIMEOUT).await.unwrap();
         assert!(!report.is_broken(), "{:?}", report.lines());
         new.stop().await;
     }
@@ -143,30 +135,21 @@ async fn check_audit_log(new: &TestCluster, old_cluster: &str) {
     // The reconciliation may have followed already.
     let mut records = view.records.iter();
     let later = ["cluster.reconcile", "cluster.return_lost_payments"];
-    let restored = records
-        .rfind(|r| !later.contains(&r.action.as_str()))
-        .unwrap();
+    let restored = records.rfind(|r| !later.contains(&r.action.as_str())).unwrap();
     assert_eq!(restored.action, "cluster.restore", "{view:?}");
     assert_eq!(restored.by, "command line");
     assert!(restored.about.contains(old_cluster));
 }
 
 /// Money captured after the cut is listed. The later verification checks that the started node has returned it.
-async fn check_reconciliation(
-    config: &Config,
-    before: &[PaidOrder],
-    all: &[PaidOrder],
-    provider: &TestProvider,
-) {
+async fn check_reconciliation(config: &Config, before: &[PaidOrder], all: &[PaidOrder], provider: &TestProvider) {
     let charges = async || {
         let payments = fetch::payments(provider.address).await.unwrap();
         let charged = |payment: &&Payment| payment.is_charge() || payment.is_open();
         payments.iter().filter(charged).count()
     };
     let charges_before = charges().await;
-    let listed = reconcile(config, ReconcileOptions::default())
-        .await
-        .unwrap();
+    let listed = reconcile(config, ReconcileOptions::default()).await.unwrap();
     let lost = listed.payments.len();
     // Orders paid before the backup are kept. Of the others, up to one for each buyer can be within the cut
     // as well.

@@ -23,9 +23,7 @@ use server::archive_view::ArchiveView;
 use workload::client::open_event::{self, rfc3339};
 use workload::client::{ClusterClient, now_ms};
 
-use crate::support::in_process::{
-    APPLY, SHARDS, TestCluster, TestProvider, configs, successor_configs,
-};
+use crate::support::in_process::{APPLY, SHARDS, TestCluster, TestProvider, configs, successor_configs};
 use crate::support::purchases::{TestBuyer, best};
 use crate::support::{HALL, PICTURE, call, succeed};
 
@@ -64,11 +62,7 @@ impl User {
                 return reply.body.to_vec();
             }
             let is_passing = matches!(reply.status, 202 | 409 | 503) && start.elapsed() < TIMEOUT;
-            assert!(
-                is_passing,
-                "{path}: {}",
-                String::from_utf8_lossy(reply.body)
-            );
+            assert!(is_passing, "{path}: {}", String::from_utf8_lossy(reply.body));
             tokio::time::sleep(PAUSE).await;
         }
     }
@@ -88,22 +82,13 @@ impl User {
             "name": "Over", "venue": "Barn", "opens_at": "2020-01-01T00:00:00Z", "currency": "EUR",
             "max_per_order": 2, "max_per_buyer": 2, "queue": null,
         });
-        event
-            .as_object_mut()
-            .unwrap()
-            .extend(more.as_object().unwrap().clone());
-        let event = field(
-            &self.change(("POST", "/api/v1/events"), &event).await,
-            "event_id",
-        );
+        event.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
+        let event = field(&self.change(("POST", "/api/v1/events"), &event).await, "event_id");
         let path = format!("/api/v1/events/{event}");
         self.await_field(&path, "sale", "open").await;
         let order = buyer.as_buyer().buy(&event, best(1)).await;
-        self.change(
-            ("PATCH", &format!("{path}/sale")),
-            &json!({"action": "close"}),
-        )
-        .await;
+        self.change(("PATCH", &format!("{path}/sale")), &json!({"action": "close"}))
+            .await;
         (event, order)
     }
 
@@ -126,10 +111,7 @@ impl User {
         let headers = format!("{}Content-Type: application/json\r\n", self.bearer);
         let request = Request::post(path, body).with_headers(&headers);
         let mut connection = Connection::new(self.http);
-        field(
-            connection.call(&request, TIMEOUT).await.unwrap().body,
-            "error",
-        )
+        field(connection.call(&request, TIMEOUT).await.unwrap().body, "error")
     }
 
     async fn await_field(&self, path: &str, name: &str, wanted: &str) {
@@ -175,9 +157,7 @@ async fn sell_festival(organizer: &User, buyer: &User) -> String {
         "areas": [area("Friday", &["Friday"]), area("Weekend", &["Friday", "Saturday"])],
     });
     let event = field(
-        &organizer
-            .change(("POST", "/api/v1/events"), &festival)
-            .await,
+        &organizer.change(("POST", "/api/v1/events"), &festival).await,
         "event_id",
     );
     let parking = json!({"areas": [{"name": "Parking", "kind": "extra", "capacity": 1, "tiers": [{"price": 300}]}]});
@@ -192,8 +172,7 @@ async fn sell_festival(organizer: &User, buyer: &User) -> String {
 fn field(document: &[u8], name: &str) -> String {
     let document: Value = serde_json::from_slice(document).unwrap();
     let text = document[name].as_str();
-    text.unwrap_or_else(|| panic!("no {name} in {document}"))
-        .to_owned()
+    text.unwrap_or_else(|| panic!("no {name} in {document}")).to_owned()
 }
 
 /// Waits until no shard has a section of the event.
@@ -249,11 +228,7 @@ fn assert_every_cut_fits(chain: &Chain) {
             let unmet = cut::make_consistent(&mut state, &entries).unwrap();
             assert!(!unmet.iter().any(Dependency::is_strict), "{unmet:?}");
             let mismatches = ArchiveView::of(&state.replicas).mismatches;
-            assert_eq!(
-                mismatches, [""; 0],
-                "entry {} of group {group}",
-                entry.at.index
-            );
+            assert_eq!(mismatches, [""; 0], "entry {} of group {group}", entry.at.index);
         }
     }
 }
@@ -272,16 +247,11 @@ async fn archived_events_are_backed_up_restored_reconciled_and_verified() {
     let buyer = User::new(config.http, "buyer").await;
     let upload = ("POST", "/api/v1/charts?name=Barn&format=csv");
     let chart = field(
-        &organizer
-            .send(upload, "application/json", HALL.as_bytes())
-            .await,
+        &organizer.send(upload, "application/json", HALL.as_bytes()).await,
         "chart_id",
     );
     let upload = ("POST", "/api/v1/pictures");
-    let picture = field(
-        &organizer.send(upload, "image/png", PICTURE).await,
-        "picture_id",
-    );
+    let picture = field(&organizer.send(upload, "image/png", PICTURE).await, "picture_id");
     let hall = json!({"chart": chart, "prices": {"Front": 4_000, "Back": 1_000}, "about": {"picture": picture}});
     let (event, order) = organizer.sell(&buyer, hall).await;
     let floor = json!({"sections": [{"name": "A", "rows": 1, "seats_per_row": 5, "price": 900}]});
@@ -357,23 +327,12 @@ async fn archived_events_are_backed_up_restored_reconciled_and_verified() {
     std::fs::write(&plan, plan_bytes).unwrap();
     // A running node finds the file at its next listing of the directory.
     let start = Instant::now();
-    while !fetch::archive(config.admin)
-        .await
-        .unwrap()
-        .missing_documents
-        .is_empty()
-    {
+    while !fetch::archive(config.admin).await.unwrap().missing_documents.is_empty() {
         assert!(start.elapsed() < TIMEOUT, "the hall plan is not found");
         tokio::time::sleep(PAUSE).await;
     }
-    let continued = create(&fourth, &admins, Some(&third))
-        .await
-        .unwrap()
-        .manifest;
-    assert_eq!(
-        (continued.files.len(), continued.missing_files.len()),
-        (1, 2)
-    );
+    let continued = create(&fourth, &admins, Some(&third)).await.unwrap().manifest;
+    assert_eq!((continued.files.len(), continued.missing_files.len()), (1, 2));
     old.stop().await;
     let report = offline::verify(std::slice::from_ref(&config.data_dir), None).await;
     assert_files_missed(&report.unwrap().verdicts);
@@ -391,10 +350,7 @@ async fn archived_events_are_backed_up_restored_reconciled_and_verified() {
     let bytes = std::fs::read(&saved).unwrap();
     std::fs::write(&saved, vec![0; bytes.len()]).unwrap();
     let refused = restore(&later, &new, None, None, &[]).await.unwrap_err();
-    assert!(
-        refused.to_string().contains(&first.files[0].file),
-        "{refused}"
-    );
+    assert!(refused.to_string().contains(&first.files[0].file), "{refused}");
     std::fs::write(&saved, bytes).unwrap();
     restore(&later, &new, None, None, &[]).await.unwrap();
 
@@ -416,10 +372,7 @@ async fn archived_events_are_backed_up_restored_reconciled_and_verified() {
     });
     let found = reconcile(&with_twin, APPLY).await.unwrap();
     let others = found.others.iter().map(|it| (&it.order, it.what.as_str()));
-    assert_eq!(
-        Vec::from_iter(others),
-        [(&disputed, "charged back after the backup")]
-    );
+    assert_eq!(Vec::from_iter(others), [(&disputed, "charged back after the backup")]);
     assert!(found.payments.is_empty(), "{found:?}");
 
     let new = TestCluster::start(new).await;
@@ -435,10 +388,7 @@ async fn archived_events_are_backed_up_restored_reconciled_and_verified() {
         report.lines()
     );
     let payments = fetch::payments(provider.address).await.unwrap();
-    assert!(
-        payments.iter().all(|it| it.refunded_amount == 0),
-        "{payments:?}"
-    );
+    assert!(payments.iter().all(|it| it.refunded_amount == 0), "{payments:?}");
     new.await_nothing_outstanding().await;
     let data_dir = new.configs[0].data_dir.clone();
     new.stop().await;
@@ -477,8 +427,7 @@ async fn a_restored_tour_keeps_its_list_codes_and_limit_and_a_festival_its_pools
     let organizer = User::new(config.http, "organizer").await;
     let mut nights: Vec<String> = Vec::new();
     for _ in 0..2 {
-        let sections = ["A", "B"]
-            .map(|name| json!({"name": name, "rows": 1, "seats_per_row": 9, "price": 900}));
+        let sections = ["A", "B"].map(|name| json!({"name": name, "rows": 1, "seats_per_row": 9, "price": 900}));
         let night = json!({
             "name": "Tour", "venue": "Barn", "opens_at": "2020-01-01T00:00:00Z", "currency": "EUR", "max_per_order": 2,
             "max_per_buyer": 2, "queue": null, "sections": sections, "spread": 2, "night_of": nights.first(),
@@ -489,11 +438,9 @@ async fn a_restored_tour_keeps_its_list_codes_and_limit_and_a_festival_its_pools
         ));
     }
     let phases = format!("/api/v1/events/{}/phases", nights[0]);
-    let presale = json!({"name": "Fans", "opens_at": rfc3339(now_ms()), "admit_per_minute": 6_000, "access": "listed_codes"});
-    let phase = field(
-        &organizer.change(("POST", &phases), &presale).await,
-        "phase_id",
-    );
+    let presale =
+        json!({"name": "Fans", "opens_at": rfc3339(now_ms()), "admit_per_minute": 6_000, "access": "listed_codes"});
+    let phase = field(&organizer.change(("POST", &phases), &presale).await, "phase_id");
     let list = b"code\nFANS-1001\nFANS-1002\nFANS-1003\n";
     organizer
         .send(("POST", &format!("{phases}/1/lists")), "text/csv", list)
@@ -510,10 +457,7 @@ async fn a_restored_tour_keeps_its_list_codes_and_limit_and_a_festival_its_pools
     let festival = sell_festival(&organizer, &User::new(config.http, "buyer").await).await;
     old.await_nothing_outstanding().await;
     let backup = root.path().join("backup");
-    let manifest = create(&backup, &old.admin_names(), None)
-        .await
-        .unwrap()
-        .manifest;
+    let manifest = create(&backup, &old.admin_names(), None).await.unwrap().manifest;
     assert_eq!((manifest.files.len(), manifest.missing_files.len()), (1, 0));
     old.stop().await;
     assert_cuts_find_the_phase(&Chain::open(&backup).unwrap(), &phase);

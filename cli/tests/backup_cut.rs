@@ -17,20 +17,14 @@ use ops::backup::{RestorePoint, cut};
 use raft_node::platform::Platform;
 use server::config::Config;
 use server::providers::Providers;
-use support::in_process::{
-    Buyers, TestCluster, TestProvider, configs, open_event, successor_configs,
-};
+use support::in_process::{Buyers, TestCluster, TestProvider, configs, open_event, successor_configs};
 use workload::random::Rng;
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A full and an incremental backup of a node after this number of paid orders each; and the node's
 /// configuration.
-async fn two_backups(
-    root: &Path,
-    provider: &TestProvider,
-    orders: usize,
-) -> (Config, PathBuf, PathBuf) {
+async fn two_backups(root: &Path, provider: &TestProvider, orders: usize) -> (Config, PathBuf, PathBuf) {
     let mut old = configs(&root.join("old"), 1, provider.address);
     old[0].raft.snapshot_every_entries = 100_000;
     let old = TestCluster::start_new(old).await;
@@ -122,19 +116,14 @@ async fn check_restore_points(backup: &Path, configs: &[Config]) {
             let text = refused.to_string();
             let next = text.rsplit(' ').next().unwrap().parse().unwrap();
             assert!(next > middle, "{text}");
-            restore(backup, configs, Some(at(next)), None, &[])
-                .await
-                .unwrap()
+            restore(backup, configs, Some(at(next)), None, &[]).await.unwrap()
         }
     };
     assert!(restored.groups[1].index < last.index);
     std::fs::remove_dir_all(data_dir).unwrap();
     let refused = restore(backup, configs, Some(at(last.index + 1)), None, &[]).await;
     let refused = refused.unwrap_err().to_string();
-    assert!(
-        refused.contains("can be restored at entries 0 to"),
-        "{refused}"
-    );
+    assert!(refused.contains("can be restored at entries 0 to"), "{refused}");
     assert!(!data_dir.exists());
 }
 

@@ -19,9 +19,7 @@ use serde_json::{Value, json};
 use server::admin::{LossView, ReconcileOptions};
 use server::config::Payments;
 use support::call;
-use support::in_process::{
-    APPLY, TestCluster, TestProvider, configs, open_event, successor_configs,
-};
+use support::in_process::{APPLY, TestCluster, TestProvider, configs, open_event, successor_configs};
 use support::purchases::TestBuyer;
 use workload::client::requests::TicketLimits;
 use workload::client::{ClusterClient, open_event};
@@ -68,12 +66,7 @@ impl User {
     }
 
     /// Buys two tickets, and returns the order and the number of its receipt.
-    async fn buy_with_receipt(
-        &self,
-        cluster: &TestCluster,
-        event: &str,
-        row: u32,
-    ) -> (String, String) {
+    async fn buy_with_receipt(&self, cluster: &TestCluster, event: &str, row: u32) -> (String, String) {
         let order = self.at(cluster).buy(event, seats(row)).await;
         cluster.await_nothing_outstanding().await;
         let number = self.receipt_number(cluster, &order).await;
@@ -83,10 +76,7 @@ impl User {
     async fn receipt_number(&self, cluster: &TestCluster, order: &str) -> String {
         let path = format!("/api/v1/orders/{order}/receipts");
         let receipts = self.get(cluster, &path).await;
-        receipts["receipts"][0]["number"]
-            .as_str()
-            .unwrap()
-            .to_owned()
+        receipts["receipts"][0]["number"].as_str().unwrap().to_owned()
     }
 
     /// Repeats the request until the refund is made.
@@ -97,21 +87,14 @@ impl User {
             if status < 300 {
                 return cluster.await_nothing_outstanding().await;
             }
-            assert!(
-                status == 503 && start.elapsed() < TIMEOUT,
-                "{status} {answer}"
-            );
+            assert!(status == 503 && start.elapsed() < TIMEOUT, "{status} {answer}");
         }
     }
 }
 
 /// Buys two tickets with a promo code that covers one, which is then refunded. Buys another ticket and returns it for credit.
 /// Returns that last order.
-async fn refund_promo_ticket_and_take_credit(
-    cluster: &TestCluster,
-    buyer: &User,
-    organizer: &User,
-) -> String {
+async fn refund_promo_ticket_and_take_credit(cluster: &TestCluster, buyer: &User, organizer: &User) -> String {
     let sections = json!([{"name": "A", "rows": 1, "seats_per_row": 10, "price": 5_000}]);
     let mut event = open_event::event_on_sale(
         "Play",
@@ -127,8 +110,7 @@ async fn refund_promo_ticket_and_take_credit(
     event["about"] = json!({"starts_at": "2999-01-01T19:00:00Z", "after_sale": after_sale});
     let addresses = cluster.http_addresses();
     let event = open_event::create(&addresses, &event).await.unwrap().id;
-    let code =
-        json!({"name": "Guest", "code": "GUEST", "discount": {"share": 5_000}, "tickets_each": 1});
+    let code = json!({"name": "Guest", "code": "GUEST", "discount": {"share": 5_000}, "tickets_each": 1});
     let path = format!("/api/v1/events/{event}/vouchers");
     let (status, answer) = organizer.post(cluster, &path, &code).await;
     assert_eq!(status, 201, "{answer}");
@@ -316,14 +298,8 @@ async fn a_restored_cluster_returns_no_money_twice_and_repeats_no_receipt_number
     let erased = ErasedPeople::read(Path::new("none")).unwrap();
     restore(&dir, &new, None, Some(&erased), &[]).await.unwrap();
     let found = reconcile(&new[0], APPLY).await.unwrap();
-    assert_eq!(
-        orders_of(&found.others),
-        BTreeSet::from([&refunded, &disputed])
-    );
-    let listed = found
-        .payments
-        .iter()
-        .map(|it| (&it.order, it.email.as_deref()));
+    assert_eq!(orders_of(&found.others), BTreeSet::from([&refunded, &disputed]));
+    let listed = found.payments.iter().map(|it| (&it.order, it.email.as_deref()));
     let told = Some("ann@example.org");
     let expected = [(&reserved, told), (&unknown, told), (&lost, None)];
     assert_eq!(listed.collect::<BTreeSet<_>>(), BTreeSet::from(expected));
@@ -345,9 +321,7 @@ async fn a_restored_cluster_returns_no_money_twice_and_repeats_no_receipt_number
                 .unwrap()
                 .starts_with("Your order was cancelled: ")
         });
-        let is_right = |mail: &Value| {
-            mail["to"] == "ann@example.org" && mail["text"].as_str().unwrap().contains("€20")
-        };
+        let is_right = |mail: &Value| mail["to"] == "ann@example.org" && mail["text"].as_str().unwrap().contains("€20");
         let has_event = notices
             .iter()
             .any(|mail| mail["subject"] == "Your order was cancelled: Rush");
@@ -427,24 +401,14 @@ async fn the_payment_of_a_paid_order_is_kept_under_any_account_name() {
     new[0].payments.removed_accounts = vec!["opera".to_owned()];
     restore(&dir, &new, None, None, &[]).await.unwrap();
     let found = reconcile(&new[0], APPLY).await.unwrap();
-    assert_eq!(
-        Vec::from_iter(found.payments.iter().map(|it| &it.order)),
-        [&lost]
-    );
+    assert_eq!(Vec::from_iter(found.payments.iter().map(|it| &it.order)), [&lost]);
     assert_eq!(orders_of(&found.others), BTreeSet::from([&refunded]));
 
     let new = TestCluster::start(new).await;
     new.await_ready().await;
     await_warning_gone(&new, "is closed").await;
     await_warning_gone(&new, "refunds wait").await;
-    support::succeed(&[
-        "backup",
-        "reconcile",
-        "--admin",
-        &new.admin_names()[0],
-        "--apply",
-    ])
-    .await;
+    support::succeed(&["backup", "reconcile", "--admin", &new.admin_names()[0], "--apply"]).await;
     new.await_nothing_outstanding().await;
     assert_eq!(charged_orders(&opera).await, BTreeSet::from([kept]));
     let order = buyer.get(&new, &format!("/api/v1/orders/{refunded}")).await;
@@ -453,8 +417,7 @@ async fn the_payment_of_a_paid_order_is_kept_under_any_account_name() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_cluster_that_is_started_before_its_reconciliation_is_closed_and_returns_money_on_command()
- {
+async fn a_cluster_that_is_started_before_its_reconciliation_is_closed_and_returns_money_on_command() {
     let root = tempfile::tempdir().unwrap();
     let provider = TestProvider::start().await;
     let old = TestCluster::start_new(configs(&root.path().join("old"), 1, provider.address)).await;
@@ -463,12 +426,7 @@ async fn a_cluster_that_is_started_before_its_reconciliation_is_closed_and_retur
     let dir = root.path().join("backup");
     create(&dir, &old.admin_names(), None).await.unwrap();
     let (lost, _) = buyer.buy_with_receipt(&old, &event, 2).await;
-    let mut new = successor_configs(
-        &root.path().join("new"),
-        1,
-        &old.configs[0],
-        provider.address,
-    );
+    let mut new = successor_configs(&root.path().join("new"), 1, &old.configs[0], provider.address);
     old.stop().await;
     // The provider of the lost payment is now an account that no house uses, like one that was used only after the backup.
     let usual = TestProvider::start().await;
@@ -476,9 +434,7 @@ async fn a_cluster_that_is_started_before_its_reconciliation_is_closed_and_retur
     new[0].payments.accounts = vec![account(root.path(), "spare", &provider, &[])];
     restore(&dir, &new, None, None, &[]).await.unwrap();
     // A list alone is no command.
-    reconcile(&new[0], ReconcileOptions::default())
-        .await
-        .unwrap();
+    reconcile(&new[0], ReconcileOptions::default()).await.unwrap();
 
     let new = TestCluster::start(new).await;
     new.await_ready().await;
@@ -488,10 +444,7 @@ async fn a_cluster_that_is_started_before_its_reconciliation_is_closed_and_retur
     assert_eq!(metrics.sum("usher_lost_payments_held", &[]), 1.0);
     let admin = &new.admin_names()[0];
     let (code, text) = support::usher(&["backup", "reconcile", "--admin", admin]).await;
-    assert!(
-        code == 1 && text.contains(&lost) && !text.contains(&before),
-        "{text}"
-    );
+    assert!(code == 1 && text.contains(&lost) && !text.contains(&before), "{text}");
     assert!(charged_orders(&provider).await.contains(&lost));
 
     support::succeed(&["backup", "reconcile", "--admin", admin, "--apply"]).await;
@@ -513,23 +466,14 @@ async fn a_copy_is_not_resumed_while_the_old_shop_answers_or_after_it_has_sold()
     let (event, buyer) = (open_event(&old).await.id, User::buyer(&old).await);
     let dir = root.path().join("backup");
     create(&dir, &old.admin_names(), None).await.unwrap();
-    let mut new = successor_configs(
-        &root.path().join("new"),
-        1,
-        &old.configs[0],
-        provider.address,
-    );
+    let mut new = successor_configs(&root.path().join("new"), 1, &old.configs[0], provider.address);
     new[0].public_url = Some(format!("http://{}", old.http_addresses()[0]));
     restore(&dir, &new, None, None, &[]).await.unwrap();
     let refusal = async || reconcile(&new[0], APPLY).await.unwrap_err().to_string();
     assert!(refusal().await.contains("it answers at http://127.0.0.1"));
     let (sold, _) = buyer.buy_with_receipt(&old, &event, 1).await;
     old.stop().await;
-    assert!(
-        refusal()
-            .await
-            .contains("has begun payments since the restore")
-    );
+    assert!(refusal().await.contains("has begun payments since the restore"));
 
     let new = TestCluster::start(new).await;
     new.await_ready().await;
@@ -562,9 +506,7 @@ async fn a_refund_waits_only_for_the_account_at_which_its_order_was_paid() {
     for (row, account) in [(1, "default"), (2, "reserve")] {
         let order = buyer.at(&old).reserve(&opened.id, seats(row)).await;
         let pay = json!({"payment_method": "pm_ok", "account": account});
-        let (status, answer) = buyer
-            .post(&old, &format!("/api/v1/orders/{order}/pay"), &pay)
-            .await;
+        let (status, answer) = buyer.post(&old, &format!("/api/v1/orders/{order}/pay"), &pay).await;
         assert!(status < 300, "{status} {answer}");
         online.push(order);
     }
@@ -585,15 +527,9 @@ async fn a_refund_waits_only_for_the_account_at_which_its_order_was_paid() {
     restore(&dir, &new, None, None, &[]).await.unwrap();
     let refused = reconcile(&new[0], APPLY).await.unwrap_err().to_string();
     assert!(refused.contains("does not answer"), "{refused}");
-    let forced = ReconcileOptions {
-        force: true,
-        ..APPLY
-    };
+    let forced = ReconcileOptions { force: true, ..APPLY };
     let found = reconcile(&new[0], forced).await.unwrap();
-    assert_eq!(
-        Vec::from_iter(found.unread_accounts.keys()),
-        ["reserve", "spare"]
-    );
+    assert_eq!(Vec::from_iter(found.unread_accounts.keys()), ["reserve", "spare"]);
     let new = TestCluster::start(new).await;
     new.await_ready().await;
     await_warning_gone(&new, "is closed").await;
@@ -601,10 +537,7 @@ async fn a_refund_waits_only_for_the_account_at_which_its_order_was_paid() {
     clerk.refund(&new, &online[0], &json!({})).await;
     let path = format!("/api/v1/orders/{}/refund", online[1]);
     let (status, claim) = clerk.post(&new, &path, &json!({})).await;
-    assert_eq!(
-        (status, &claim["parts"][0]["state"]),
-        (202, &json!("pending"))
-    );
+    assert_eq!((status, &claim["parts"][0]["state"]), (202, &json!("pending")));
     let warnings = warnings(&new).await;
     assert!(warnings.contains("(accounts: reserve)"), "{warnings}");
     new.stop().await;

@@ -21,11 +21,7 @@ use crate::support;
 
 async fn post(cluster: &TestCluster, path: &str, body: Value) -> (u16, Value) {
     let body = body.to_string();
-    call(
-        cluster.configs[0].http,
-        &Request::post(path, body.as_bytes()),
-    )
-    .await
+    call(cluster.configs[0].http, &Request::post(path, body.as_bytes())).await
 }
 
 const CONSENTS: &str = "/api/v1/me/news-consents";
@@ -99,21 +95,11 @@ async fn a_corrected_address_survives_the_repeated_erasure_of_the_mistyped_one()
     let corrected = json!({"email": "ben@example.org"});
     change("PATCH", &format!("{order}/mail-address"), corrected).await;
     let (before, after) = (root.path().join("before"), root.path().join("after"));
-    create(&before, &old.admin_names(), None)
-        .await
-        .expect("a backup");
-    assert_eq!(
-        send(&old, &stranger, "DELETE", "/api/v1/me", None).await.0,
-        204
-    );
+    create(&before, &old.admin_names(), None).await.expect("a backup");
+    assert_eq!(send(&old, &stranger, "DELETE", "/api/v1/me", None).await.0, 204);
     let erased = ErasedPeople::fetch(&admin).await.expect("a list");
     assert_eq!(erased.len(), 1);
-    let new = successor_configs(
-        &root.path().join("new"),
-        1,
-        &old.configs[0],
-        provider.address,
-    );
+    let new = successor_configs(&root.path().join("new"), 1, &old.configs[0], provider.address);
     old.stop().await;
 
     restore(&before, &new, None, Some(&erased), &[])
@@ -122,15 +108,10 @@ async fn a_corrected_address_survives_the_repeated_erasure_of_the_mistyped_one()
     resume_at_start(&new);
     let new = TestCluster::start(new).await;
     new.await_ready().await;
-    create(&after, &new.admin_names(), None)
-        .await
-        .expect("a backup");
+    create(&after, &new.admin_names(), None).await.expect("a backup");
     new.stop().await;
     let [entered, kept] = [before, after].map(|dir| {
-        let state = Chain::open(&dir)
-            .expect("a backup")
-            .load()
-            .expect("a state");
+        let state = Chain::open(&dir).expect("a backup").load().expect("a state");
         state.replicas.people.read(|people, _, _| {
             let files = people.order_files_from((BuyerId(0), OrderId(0)));
             Vec::from_iter(files.map(|(_, file)| file.mail_to.clone()))
@@ -169,11 +150,7 @@ async fn an_erased_person_does_not_come_back_with_a_backup() {
     let headers = bearer(olga["token"].as_str().expect("a token"));
     let rename = Request {
         method: "PATCH",
-        ..Request::post(
-            "/api/v1/house",
-            br#"{"revision":0,"face":{"name":"Globe"}}"#,
-        )
-        .with_headers(&headers)
+        ..Request::post("/api/v1/house", br#"{"revision":0,"face":{"name":"Globe"}}"#).with_headers(&headers)
     };
     assert_eq!(call(old.configs[0].http, &rename).await.0, 200);
     let path = "/api/v1/house/members";
@@ -197,9 +174,7 @@ async fn an_erased_person_does_not_come_back_with_a_backup() {
     let given = send(&old, &bob, "POST", &path, Some(&offer["request"])).await;
     assert_eq!(given.0, 204, "{}", given.1);
     let dir = root.path().join("backup");
-    create(&dir, &old.admin_names(), None)
-        .await
-        .expect("a backup");
+    create(&dir, &old.admin_names(), None).await.expect("a backup");
 
     let headers = bearer(ann["token"].as_str().expect("a token"));
     let erase = Request {
@@ -214,9 +189,7 @@ async fn an_erased_person_does_not_come_back_with_a_backup() {
     let (_, revoked) = send(&old, &bob, "GET", CONSENTS, None).await;
     assert!(revoked["consents"][0]["revoked_at"].is_string());
     let list = root.path().join("erased.json");
-    let erased = ErasedPeople::fetch(&old.admin_names()[0])
-        .await
-        .expect("a list");
+    let erased = ErasedPeople::fetch(&old.admin_names()[0]).await.expect("a list");
     erased.write(&list).expect("a file");
     assert_eq!(erased.len(), 1);
     old.stop().await;
@@ -232,16 +205,9 @@ async fn an_erased_person_does_not_come_back_with_a_backup() {
     let volume = new[0].data_dir.clone();
     fs::create_dir_all(volume.join("lost+found")).expect("a directory");
     let inode = volume.metadata().expect("it exists").ino();
-    let restored = restore(&dir, &new, None, Some(&erased), &[])
-        .await
-        .expect("restored");
+    let restored = restore(&dir, &new, None, Some(&erased), &[]).await.expect("restored");
     assert_eq!(volume.metadata().expect("it exists").ino(), inode);
-    assert_eq!(
-        fs::read_dir(root.path().join("new"))
-            .expect("the parent")
-            .count(),
-        1
-    );
+    assert_eq!(fs::read_dir(root.path().join("new")).expect("the parent").count(), 1);
     let access = restored.access.to_string();
     for holder in [
         "staff \"olga@example.org\": organizer",

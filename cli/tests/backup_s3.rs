@@ -10,9 +10,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use http_client::Request;
-use support::in_process::{
-    Buyers, TestCluster, TestProvider, configs, open_event, successor_configs,
-};
+use support::in_process::{Buyers, TestCluster, TestProvider, configs, open_event, successor_configs};
 use support::{USHER, call, read_head};
 use tokio::io::{AsyncReadExt, AsyncWriteExt, copy, copy_bidirectional, sink};
 use tokio::net::TcpStream;
@@ -24,10 +22,7 @@ type Stalls = Arc<Mutex<Vec<&'static str>>>;
 /// one request.
 async fn relay(mut client: TcpStream, store: SocketAddr, stalls: Stalls) -> std::io::Result<()> {
     let head = read_head(&mut client).await.unwrap_or_default();
-    let stall = stalls
-        .lock()
-        .unwrap()
-        .pop_if(|next| head.starts_with(*next));
+    let stall = stalls.lock().unwrap().pop_if(|next| head.starts_with(*next));
     let mut store = TcpStream::connect(store).await?;
     match stall {
         None => {
@@ -70,10 +65,7 @@ impl ObjectStore {
         let process = process.expect("the object store starts");
         let listener = tokio::net::TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await;
         let listener = listener.expect("a free port");
-        let stalls = vec![
-            "GET /backups/tuesday/manifest.json ",
-            "PUT /backups/tuesday/",
-        ];
+        let stalls = vec!["GET /backups/tuesday/manifest.json ", "PUT /backups/tuesday/"];
         let store = Self {
             address: listener.local_addr().expect("an address"),
             process,
@@ -143,9 +135,7 @@ async fn a_backup_in_an_object_store_is_created_verified_and_restored() {
     old.await_nothing_outstanding().await;
     let later = "s3://backups/wednesday";
     store
-        .succeed(&[
-            "backup", "create", "--to", later, "--since", url, "--admin", &admin,
-        ])
+        .succeed(&["backup", "create", "--to", later, "--since", url, "--admin", &admin])
         .await;
     old.stop().await;
     store.succeed(&["backup", "verify", url]).await;
@@ -159,9 +149,7 @@ async fn a_backup_in_an_object_store_is_created_verified_and_restored() {
         .map(|(name, _)| name)
         .collect();
     assert_eq!(names, [url, later], "{listed}");
-    let absent = store
-        .usher(&["backup", "verify", "s3://backups/monday"])
-        .await;
+    let absent = store.usher(&["backup", "verify", "s3://backups/monday"]).await;
     assert!(!absent.status.success(), "{absent:?}");
 
     let new = successor_configs(&root.path().join("new"), 1, &old_config, provider.address);
@@ -170,14 +158,7 @@ async fn a_backup_in_an_object_store_is_created_verified_and_restored() {
     std::fs::write(&file, text).expect("the directory can be written");
     let file = file.to_str().expect("a UTF-8 path");
     store
-        .succeed(&[
-            "backup",
-            "restore",
-            "--from",
-            "s3://backups",
-            "--config",
-            file,
-        ])
+        .succeed(&["backup", "restore", "--from", "s3://backups", "--config", file])
         .await;
     let new = TestCluster::start(new).await;
     new.await_ready().await;

@@ -15,9 +15,7 @@ use server::config::{BackupSettings, Config};
 use workload::local_cluster::{Cluster, Plan};
 
 use crate::backup_people::sign_in;
-use crate::support::in_process::{
-    Buyers, TestCluster, TestProvider, configs, open_event, successor_configs,
-};
+use crate::support::in_process::{Buyers, TestCluster, TestProvider, configs, open_event, successor_configs};
 use crate::support::{USHER, call, eventually, metrics, succeed, usher};
 
 const DAY_S: i64 = 86_400;
@@ -91,12 +89,7 @@ async fn chains_are_continued_replaced_when_damaged_and_pruned() {
     };
     let report = scheduled::run(&formed_again).await;
     assert_eq!((report.newest_s, report.taken), (None, None));
-    assert!(
-        report
-            .warning
-            .expect("refused")
-            .contains("an earlier cluster")
-    );
+    assert!(report.warning.expect("refused").contains("an earlier cluster"));
     let long_lived = Job {
         founding: None,
         ..job_at(config, 20)
@@ -123,10 +116,7 @@ async fn chains_are_continued_replaced_when_damaged_and_pruned() {
     fs::write(&key, format!("{}\n{}\n", "cd".repeat(32), "ab".repeat(32))).expect("written");
     assert!(!is_full(&take(50).await), "the old key still decrypts");
 
-    let other = text(&first).replace(
-        &config.cluster_id.to_string(),
-        &uuid::Uuid::max().to_string(),
-    );
+    let other = text(&first).replace(&config.cluster_id.to_string(), &uuid::Uuid::max().to_string());
     let foreign = [
         Path::new(&other).join("manifest.json.sha256"),
         store.join("monday/group-0000.log"),
@@ -206,14 +196,7 @@ async fn a_point_in_time_is_restored_without_people_who_were_erased_later() {
         new[0].backup = config.backup.clone();
         let file = root.path().join("node.toml");
         fs::write(&file, toml::to_string(&new[0]).expect("plain data")).expect("written");
-        let restore = [
-            "backup",
-            "restore",
-            "--from",
-            text(&store),
-            "--config",
-            text(&file),
-        ];
+        let restore = ["backup", "restore", "--from", text(&store), "--config", text(&file)];
         for (time, why) in [
             ("2001-01-01T00:00:00Z", "did not exist yet"),
             ("2999-01-01T00:00:00Z", "the backup ends at"),
@@ -221,9 +204,7 @@ async fn a_point_in_time_is_restored_without_people_who_were_erased_later() {
             refused(&[&restore[..], &["--time", time]].concat(), why).await;
         }
         let settings = fs::read_to_string(&file).expect("written above");
-        let others = settings
-            .lines()
-            .filter(|line| !line.starts_with("secret ="));
+        let others = settings.lines().filter(|line| !line.starts_with("secret ="));
         let others = others.collect::<Vec<_>>().join("\n");
         let secret: String = (0..32_u8)
             .map(|byte| format!("{:02x}", byte.wrapping_mul(byte) ^ byte.wrapping_mul(157)))
@@ -277,26 +258,18 @@ async fn another_node_steps_in_while_the_leader_cannot_reach_the_store() {
             .output()
             .expect("usher starts");
         let said = String::from_utf8_lossy(&output.stderr);
-        assert!(
-            output.status.code() == Some(2) && said.contains(setting),
-            "{said}"
-        );
+        assert!(output.status.code() == Some(2) && said.contains(setting), "{said}");
     }
     for index in 0..3 {
         fs::write(link(index), "").expect("written");
         let to = format!("USHER_BACKUP__TO={}", link(index).display());
-        cluster.nodes[index].wrapper = ["env", &to, "USHER_BACKUP__EVERY_S=1"]
-            .map(Into::into)
-            .into();
+        cluster.nodes[index].wrapper = ["env", &to, "USHER_BACKUP__EVERY_S=1"].map(Into::into).into();
         cluster.start_node(index).expect("started");
     }
     cluster.initialize().await.expect("initialized");
     let admins = cluster.admin_addresses();
-    let metric = async |index: usize, name: &str| {
-        metrics(admins[index])
-            .await
-            .sum(&format!("usher_backup_{name}"), &[])
-    };
+    let metric =
+        async |index: usize, name: &str| metrics(admins[index]).await.sum(&format!("usher_backup_{name}"), &[]);
     let exceeds = async |index, name: &str, value| {
         eventually(async || {
             (metric(index, name).await > value)
@@ -307,11 +280,7 @@ async fn another_node_steps_in_while_the_leader_cannot_reach_the_store() {
     };
     let status = async |index: usize| call(admins[index], &Request::get("/admin/status")).await.1;
     let failed = "the scheduled backup failed";
-    let warns = async |index| {
-        status(index).await["health"]["warnings"]
-            .to_string()
-            .contains(failed)
-    };
+    let warns = async |index| status(index).await["health"]["warnings"].to_string().contains(failed);
     let repair = |index| {
         let new = root.path().join("new-link");
         std::os::unix::fs::symlink(&store, &new).expect("linked");
@@ -331,14 +300,10 @@ async fn another_node_steps_in_while_the_leader_cannot_reach_the_store() {
     exceeds(leader, "failures_total", 1.0).await;
     assert!(warns(leader).await && !warns(follower).await);
     assert_eq!(
-        (
-            metric(leader, success).await,
-            metric(leader, "interval_seconds").await
-        ),
+        (metric(leader, success).await, metric(leader, "interval_seconds").await),
         (0.0, 1.0)
     );
-    let log =
-        fs::read_to_string(root.path().join(format!("node-{}.log", leader + 1))).expect("a log");
+    let log = fs::read_to_string(root.path().join(format!("node-{}.log", leader + 1))).expect("a log");
     // The first failure, and the beginning of the problem.
     assert!((1..=2).contains(&log.matches(failed).count()), "{log}");
 

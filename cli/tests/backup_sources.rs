@@ -19,9 +19,7 @@ use server::admin::{MembersView, StatusView};
 use tokio::net::TcpListener;
 use workload::local_cluster::ports::free_address;
 
-use crate::support::in_process::{
-    APPLY, Buyers, TestCluster, TestProvider, configs, open_event, successor_configs,
-};
+use crate::support::in_process::{APPLY, Buyers, TestCluster, TestProvider, configs, open_event, successor_configs};
 use crate::support::{eventually, usher};
 
 type Answer = (u16, Vec<u8>);
@@ -53,13 +51,12 @@ async fn a_backup_comes_from_whichever_node_answers() {
     let [down, also_down] = [(); 2].map(|()| free_address().expect("a port").to_string());
     let silent = TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let silent = silent.local_addr().expect("an address").to_string();
-    let failing = proxy(node, |number, answer| {
-        if number < 3 {
-            answer
-        } else {
-            (500, Vec::new())
-        }
-    })
+    let failing = proxy(
+        node,
+        |number, answer| {
+            if number < 3 { answer } else { (500, Vec::new()) }
+        },
+    )
     .await;
     let starting = proxy(node, |number, (status, body)| {
         if number > 0 {
@@ -110,12 +107,7 @@ async fn check_lagging_copy(cluster: &TestCluster, root: &Path, provider: Socket
         (status, serde_json::to_vec(&marks).expect("JSON"))
     })
     .await;
-    let whole = create(
-        &root.join("whole"),
-        &[lagging.clone(), node.to_string()],
-        None,
-    )
-    .await;
+    let whole = create(&root.join("whole"), &[lagging.clone(), node.to_string()], None).await;
     assert!(
         whole
             .expect("another node reaches the shard")
@@ -128,9 +120,7 @@ async fn check_lagging_copy(cluster: &TestCluster, root: &Path, provider: Socket
     let marked = create(&dir, &[lagging], None).await.expect("a backup");
     assert_eq!(marked.manifest.lost_shards, [1].into());
     let new = successor_configs(&root.join("new"), 1, &cluster.configs[0], provider);
-    let restored = restore(&dir, &new, None, None, &[])
-        .await
-        .expect("restored");
+    let restored = restore(&dir, &new, None, None, &[]).await.expect("restored");
     assert_eq!(restored.lagging_shards, [1].into());
     let found = reconcile(&new[0], APPLY).await.expect("reconciled");
     assert!(!found.payments.is_empty(), "{found:?}");

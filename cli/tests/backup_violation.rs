@@ -79,12 +79,7 @@ async fn a_backup_that_violates_an_invariant_is_written_marked_and_restored() {
     let alarm = format!("usher_backup_violation{{shard=\"1\",invariant=\"{invariant}\"}} 1\n");
     assert!(metrics.contains(&alarm), "{metrics}");
 
-    let new = successor_configs(
-        &root.path().join("new"),
-        1,
-        &old.configs[0],
-        provider.address,
-    );
+    let new = successor_configs(&root.path().join("new"), 1, &old.configs[0], provider.address);
     let file = path("new.toml");
     std::fs::write(&file, toml::to_string(&new[0]).unwrap()).unwrap();
     old.stop().await;

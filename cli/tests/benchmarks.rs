@@ -25,16 +25,9 @@ async fn a_request_is_repeated_unchanged_until_its_outcome_is_known() {
         tokio::spawn(async move {
             for status in statuses {
                 let (mut client, _) = listener.accept().await.unwrap();
-                assert!(
-                    read_head(&mut client)
-                        .await
-                        .unwrap()
-                        .contains("Idempotency-Key: a\r\n")
-                );
+                assert!(read_head(&mut client).await.unwrap().contains("Idempotency-Key: a\r\n"));
                 if *status > 0 {
-                    let answer = format!(
-                        "HTTP/1.1 {status} A\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"
-                    );
+                    let answer = format!("HTTP/1.1 {status} A\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
                     client.write_all(answer.as_bytes()).await.unwrap();
                 }
             }
@@ -50,10 +43,7 @@ async fn a_request_is_repeated_unchanged_until_its_outcome_is_known() {
 async fn sign_ins_are_measured_through_the_mail_worker() {
     let report = succeed(&["bench", "sign-ins", "--people", "300", "--json"]).await;
     let report: serde_json::Value = serde_json::from_str(&report).unwrap();
-    assert!(
-        report["log_bytes_each"].as_f64().unwrap() > 200.0,
-        "{report}"
-    );
+    assert!(report["log_bytes_each"].as_f64().unwrap() > 200.0, "{report}");
 }
 
 /// One mailbox gets at most four seats, so a single draw keeps the bound.
@@ -85,13 +75,7 @@ async fn connections_are_spread_over_processes_that_end_with_the_benchmark() {
     let output = bench.output().await.unwrap();
     assert!(output.status.success(), "{output:?}");
     let report: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
-    let count = |path: &str| {
-        report["connections"]
-            .pointer(path)
-            .unwrap()
-            .as_u64()
-            .unwrap()
-    };
+    let count = |path: &str| report["connections"].pointer(path).unwrap().as_u64().unwrap();
     let counts = ["/held", "/fronts", "/client_processes"].map(count);
     assert_eq!(counts, [600, 2, 2], "{report}");
     assert!(count("/files_of_fronts") > 600, "{report}");
@@ -134,9 +118,7 @@ async fn a_benchmark_without_a_majority_fails_and_keeps_the_logs() {
 
     let read = |path| std::fs::read_to_string(path).unwrap_or_default();
     let threads = std::fs::read_dir(format!("/proc/{}/task", bench.id().unwrap())).unwrap();
-    let children: String = threads
-        .map(|it| read(it.unwrap().path().join("children")))
-        .collect();
+    let children: String = threads.map(|it| read(it.unwrap().path().join("children"))).collect();
     let is_node = |pid: &&str| read(format!("/proc/{pid}/cmdline").into()).contains("--config");
     let nodes: Vec<_> = children.split_whitespace().filter(is_node).collect();
     let suspend = format!("kill -STOP {} {}", nodes[1], nodes[2]);
@@ -155,12 +137,7 @@ async fn a_benchmark_without_a_majority_fails_and_keeps_the_logs() {
         !output.status.success() && said.contains("has stalled for 6 s"),
         "{said}"
     );
-    let kept = std::fs::read_dir(dir.path())
-        .unwrap()
-        .next()
-        .unwrap()
-        .unwrap()
-        .path();
+    let kept = std::fs::read_dir(dir.path()).unwrap().next().unwrap().unwrap().path();
     assert!(said.contains(kept.to_str().unwrap()), "{said}");
     assert!(!read(kept.join("node-1.log")).is_empty());
     assert!(!nodes.iter().any(is_node), "the nodes were killed");

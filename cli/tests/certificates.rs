@@ -66,9 +66,7 @@ impl TlsCluster {
             tls_cluster.cluster.start_node(node - 1).unwrap();
         }
         for index in 0..3 {
-            let alive = tls_cluster
-                .cluster
-                .await_probe(index, "/livez", "alive", TIMEOUT);
+            let alive = tls_cluster.cluster.await_probe(index, "/livez", "alive", TIMEOUT);
             alive.await.unwrap();
         }
         let output = tls_cluster.run_as("first", "anna", 1, &["init"]);
@@ -110,9 +108,7 @@ impl TlsCluster {
                 "create-node --cluster-id {cluster_id} --node {node} --host 127.0.0.1"
             ));
         }
-        create(&format!(
-            "create-front --cluster-id {cluster_id} --host 127.0.0.1"
-        ));
+        create(&format!("create-front --cluster-id {cluster_id} --host 127.0.0.1"));
         for (role, name) in [("operator", "anna"), ("reader", "prometheus")] {
             create(&format!(
                 "create-client --cluster-id {cluster_id} --role {role} --name {name}"
@@ -125,19 +121,11 @@ impl TlsCluster {
         for node in 1..=3 {
             let dir = self.installed(node);
             std::fs::create_dir_all(&dir).unwrap();
-            let read = |authority: &str, file: &str| {
-                std::fs::read_to_string(self.certs(authority).join(file)).unwrap()
-            };
+            let read = |authority: &str, file: &str| std::fs::read_to_string(self.certs(authority).join(file)).unwrap();
             let ca: String = trusted.iter().map(|name| read(name, "ca.pem")).collect();
             replace(&dir.join("ca.pem"), &ca);
-            replace(
-                &dir.join("key.pem"),
-                &read(signer, &format!("node-{node}.key")),
-            );
-            replace(
-                &dir.join("cert.pem"),
-                &read(signer, &format!("node-{node}.pem")),
-            );
+            replace(&dir.join("key.pem"), &read(signer, &format!("node-{node}.key")));
+            replace(&dir.join("cert.pem"), &read(signer, &format!("node-{node}.pem")));
         }
     }
 
@@ -252,11 +240,7 @@ async fn check_front(tls_cluster: &TlsCluster) {
     };
     let [as_front, as_operator] = ["front", "anna"].map(client);
     eventually(async || propose(&as_front, &join).await.map_err(|it| it.to_string())).await;
-    assert!(
-        propose(&as_front, &ledger::Command::ResetClock)
-            .await
-            .is_err()
-    );
+    assert!(propose(&as_front, &ledger::Command::ResetClock).await.is_err());
     assert!(propose(&as_operator, &join).await.is_err());
 }
 
@@ -271,18 +255,11 @@ async fn only_clients_with_a_certificate_of_the_cluster_are_accepted_each_within
     // A reader cannot change anything.
     let output = tls_cluster.run_as("first", "prometheus", 1, &["init"]);
     assert_eq!(output.status.code(), Some(1));
-    assert!(
-        error_of(&output).contains("ROLE_MISSING"),
-        "{}",
-        error_of(&output)
-    );
+    assert!(error_of(&output).contains("ROLE_MISSING"), "{}", error_of(&output));
     // The audit log has the name in the certificate, and the expiry of certificates is a metric.
     let output = tls_cluster.run_as("first", "prometheus", 1, &["audit-log"]);
     let init = "cluster.init      1 shards  by certificate anna (operator)";
-    assert!(
-        String::from_utf8_lossy(&output.stdout).contains(init),
-        "{output:?}"
-    );
+    assert!(String::from_utf8_lossy(&output.stdout).contains(init), "{output:?}");
     let metrics = tls_cluster.metrics_as("prometheus").await;
     let expiries = metrics
         .lines()
@@ -290,24 +267,14 @@ async fn only_clients_with_a_certificate_of_the_cluster_are_accepted_each_within
     assert_eq!(expiries.count(), 2, "{metrics}");
     // Certificates of nodes and of other clusters have no role.
     let output = tls_cluster.run_as("first", "node-2", 1, &status);
-    assert!(
-        error_of(&output).contains("ROLE_MISSING"),
-        "{}",
-        error_of(&output)
-    );
+    assert!(error_of(&output).contains("ROLE_MISSING"), "{}", error_of(&output));
     let other = uuid::Uuid::from_u128(7).to_string();
     let mut command = Command::new(USHER);
     let args = format!("cert create-client --cluster-id {other} --role operator --name eve --dir");
-    command
-        .args(args.split_whitespace())
-        .arg(tls_cluster.certs("first"));
+    command.args(args.split_whitespace()).arg(tls_cluster.certs("first"));
     assert!(command.output().unwrap().status.success());
     let output = tls_cluster.run_as("first", "eve", 1, &status);
-    assert!(
-        error_of(&output).contains("ROLE_MISSING"),
-        "{}",
-        error_of(&output)
-    );
+    assert!(error_of(&output).contains("ROLE_MISSING"), "{}", error_of(&output));
     check_front(&tls_cluster).await;
     // Neither side accepts a certificate that another authority signed.
     tls_cluster.create_certificates("other", &tls_cluster.cluster_id);
@@ -323,19 +290,13 @@ async fn only_clients_with_a_certificate_of_the_cluster_are_accepted_each_within
     // Connections without a certificate are refused by both listeners.
     let admin = tls_cluster.cluster.nodes[0].admin.to_string();
     let mut command = Command::new(USHER);
-    let output = command
-        .args(["cluster", "status", "--admin", &admin])
-        .output()
-        .unwrap();
+    let output = command.args(["cluster", "status", "--admin", &admin]).output().unwrap();
     assert_eq!(output.status.code(), Some(3), "{output:?}");
     check_plain_connection_refused(
         tls_cluster.cluster.nodes[0].admin,
         b"GET /admin/status HTTP/1.1\r\n\r\n",
     );
-    check_plain_connection_refused(
-        tls_cluster.cluster.nodes[0].peer,
-        b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n",
-    );
+    check_plain_connection_refused(tls_cluster.cluster.nodes[0].peer, b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
     tls_cluster.cluster.stop().await;
 }
 
@@ -344,17 +305,10 @@ async fn a_node_does_not_start_with_the_certificate_of_another() {
     let mut tls_cluster = TlsCluster::start().await;
     tls_cluster.cluster.kill_node(2);
     for file in ["cert.pem", "key.pem"] {
-        std::fs::copy(
-            tls_cluster.installed(1).join(file),
-            tls_cluster.installed(3).join(file),
-        )
-        .unwrap();
+        std::fs::copy(tls_cluster.installed(1).join(file), tls_cluster.installed(3).join(file)).unwrap();
     }
     let config = tls_cluster.config_path(3);
-    let output = Command::new(USHER)
-        .args(["start", "--config"])
-        .arg(config)
-        .output();
+    let output = Command::new(USHER).args(["start", "--config"]).arg(config).output();
     let output = output.unwrap();
     assert_eq!(output.status.code(), Some(1), "{output:?}");
     assert!(
@@ -378,10 +332,7 @@ async fn authority_and_certificates_can_be_replaced_during_a_sale() {
     let token = open_event::token(&ClusterClient::new(&apis, 1), "buyer-1", "buyer")
         .await
         .unwrap();
-    let (stop, granted) = (
-        Arc::new(AtomicBool::new(false)),
-        Arc::new(AtomicU64::new(0)),
-    );
+    let (stop, granted) = (Arc::new(AtomicBool::new(false)), Arc::new(AtomicU64::new(0)));
     let buyers = apis.iter().enumerate().map(|(number, api)| {
         let pool = Pool::new(*api, 1);
         let body = json!({
@@ -422,19 +373,8 @@ async fn authority_and_certificates_can_be_replaced_during_a_sale() {
     tls_cluster.install_certificates("second", &["second"]);
     tokio::time::sleep(RELOAD_TIME).await;
     // Certificates of the first authority are no longer accepted.
-    assert!(
-        tls_cluster
-            .run_as("second", "anna", 1, &status)
-            .status
-            .success()
-    );
-    assert_eq!(
-        tls_cluster
-            .run_as("first", "anna", 1, &status)
-            .status
-            .code(),
-        Some(3)
-    );
+    assert!(tls_cluster.run_as("second", "anna", 1, &status).status.success());
+    assert_eq!(tls_cluster.run_as("first", "anna", 1, &status).status.code(), Some(3));
     stop.store(true, Ordering::Relaxed);
     for buyer in buyers {
         assert_eq!(buyer.await.unwrap(), Vec::<String>::new());

@@ -132,10 +132,7 @@ async fn another_secret_is_refused_until_an_operator_replaces_it() {
 /// The event's `status` in the archive.
 async fn archive_status(config: &Config, event: &str) -> String {
     let token = open_event::token(&ClusterClient::new(&[config.http], 1), "olga", "operator").await;
-    let (path, headers) = (
-        format!("/api/v1/events/{event}/archive"),
-        bearer(&token.unwrap()),
-    );
+    let (path, headers) = (format!("/api/v1/events/{event}/archive"), bearer(&token.unwrap()));
     let (_, body) = call(config.http, &Request::get(&path).with_headers(&headers)).await;
     body["status"].as_str().unwrap_or_default().to_owned()
 }

@@ -78,18 +78,13 @@ async fn a_jump_of_the_clocks_is_reported_and_an_operator_resets_them() {
     assert!(code == 1 && text.contains("has jumped"), "{text}");
     let text = succeed(&["cluster", "status", "--admin", &address]).await;
     assert!(text.contains("the clock of group 0 is off"), "{text}");
-    let reset = async |more: &[&str]| {
-        usher(&[&["cluster", "reset-clock", "--admin", &address], more].concat()).await
-    };
+    let reset = async |more: &[&str]| usher(&[&["cluster", "reset-clock", "--admin", &address], more].concat()).await;
     assert_eq!(reset(&["--group", "99"]).await.0, 1);
     assert_eq!(reset(&["--group", "1"]).await.0, 0);
     assert_eq!(groups_ahead(admin).await, usize::from(SHARDS));
     let mut codes = Vec::new();
     for command in crate::operations::commands(PROCEDURE) {
-        let words = command
-            .split(' ')
-            .skip(1)
-            .chain(["--admin", address.as_str()]);
+        let words = command.split(' ').skip(1).chain(["--admin", address.as_str()]);
         codes.push(usher(&words.collect::<Vec<_>>()).await.0);
     }
     assert_eq!(codes, [1, 0], "the dry run changes nothing");

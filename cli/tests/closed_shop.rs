@@ -101,9 +101,7 @@ async fn a_restored_shop_is_closed_until_it_is_resumed_and_withdrawn_access_stay
     for name in ["kept", "leaked"] {
         let line = format!("key create --role operator --name {name}");
         let printed = operate(config.admin, &line).await;
-        let key = printed
-            .split_whitespace()
-            .find(|it| it.starts_with("usher_"));
+        let key = printed.split_whitespace().find(|it| it.starts_with("usher_"));
         keys.push(key.expect("a key").to_owned());
     }
     let otto = sign_in_as(&old, "otto@example.org", "operator").await;
@@ -155,15 +153,10 @@ async fn a_restored_shop_is_closed_until_it_is_resumed_and_withdrawn_access_stay
     let at_s = next_second().await + 1;
     let leaked = keys[1].split('_').nth(1).expect("its id");
     operate(config.admin, &format!("key revoke {leaked}")).await;
-    operate(
-        config.admin,
-        "staff remove otto@example.org --role operator",
-    )
-    .await;
+    operate(config.admin, "staff remove otto@example.org --role operator").await;
     olga.change("DELETE", &members[0], Value::Null).await;
     olga.change("DELETE", &deleted, Value::Null).await;
-    olga.change("PATCH", &members[1], json!({"role": "numbers"}))
-        .await;
+    olga.change("PATCH", &members[1], json!({"role": "numbers"})).await;
     let agents = json!({"emails": ["agent@example.org"]});
     olga.change("PATCH", &recipients, agents.clone()).await;
     let other_url = json!({"url": format!("{url}?other")});
@@ -210,11 +203,7 @@ async fn a_restored_shop_is_closed_until_it_is_resumed_and_withdrawn_access_stay
     let wanted = json!({"event_id": event, "best_available": {"count": 1}});
     for node in [http, front.http] {
         let buyer = Client(node, ann.bearer.clone());
-        assert_closed(
-            buyer
-                .send("POST", "/api/v1/seats/reserve", wanted.clone())
-                .await,
-        );
+        assert_closed(buyer.send("POST", "/api/v1/seats/reserve", wanted.clone()).await);
         assert_closed(buyer.get(&order).await);
         assert_closed(
             buyer
@@ -231,10 +220,7 @@ async fn a_restored_shop_is_closed_until_it_is_resumed_and_withdrawn_access_stay
     assert_eq!(anyone.use_link(&printed).await.1["error"], "CODE_EXPIRED");
     let olga = Client::of_session(http, &session);
     assert_eq!(olga.get(&order).await.1["status"], "paid");
-    assert_closed(
-        olga.send("POST", &format!("{order}/refund"), json!({}))
-            .await,
-    );
+    assert_closed(olga.send("POST", &format!("{order}/refund"), json!({})).await);
     let scan = json!({"scan_id": uuid::Uuid::max(), "code": code, "at": time});
     let scans = json!({"event_id": event, "door": "North", "scans": [scan]});
     let scanned = olga.change("POST", "/api/v1/gate/scans", scans).await;
@@ -257,9 +243,7 @@ async fn a_restored_shop_is_closed_until_it_is_resumed_and_withdrawn_access_stay
     assert_eq!(anyone.use_link(&unused).await.1["error"], "CODE_EXPIRED");
     let was_called = || calls.load(Ordering::Relaxed) > 0;
     eventually(async || was_called().then_some(()).ok_or("no webhook".to_owned())).await;
-    TestBuyer::new(front.http, &ann.bearer)
-        .buy(event, best(1))
-        .await;
+    TestBuyer::new(front.http, &ann.bearer).buy(event, best(1)).await;
     drop(front);
     new.stop().await;
 }

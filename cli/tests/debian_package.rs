@@ -39,12 +39,7 @@ fn run(program: &str, args: &[&str]) -> Result<String, String> {
 /// Why the package cannot be installed here.
 fn obstacle() -> Option<&'static str> {
     let is_root = run("id", &["-u"]).is_ok_and(|id| id == "0\n");
-    let installed = [
-        "/usr/bin/usher",
-        "/etc/usher",
-        SHOP_DIR,
-        "/run/systemd/system",
-    ];
+    let installed = ["/usr/bin/usher", "/etc/usher", SHOP_DIR, "/run/systemd/system"];
     if !is_root || run("dpkg-deb", &["--version"]).is_err() {
         Some("needs root on Debian")
     } else if installed.iter().any(|path| Path::new(path).exists()) {
@@ -106,10 +101,7 @@ fn unit(name: &str) -> BTreeSet<String> {
 /// The shop's unit is valid, and is as restricted as the node's except for the privileged ports.
 fn check_units() {
     let units = ["usher-serve@tickets.example.service", "usher.service"];
-    let said = run(
-        "systemd-analyze",
-        &[&["verify", "--man=no"], &units[..]].concat(),
-    );
+    let said = run("systemd-analyze", &[&["verify", "--man=no"], &units[..]].concat());
     let said = said.expect("valid units");
     assert!(!said.contains("usher"), "{said}");
     let (shop, node) = (unit("usher-serve@.service"), unit("usher.service"));

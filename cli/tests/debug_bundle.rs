@@ -43,10 +43,7 @@ fn unpack(path: &Path) -> BTreeMap<String, String> {
     let (mut files, mut rest) = (BTreeMap::new(), &plain[..]);
     while rest[0] != 0 {
         let (header, behind) = rest.split_at(512);
-        let name = header[..100]
-            .split(|byte| *byte == 0)
-            .next()
-            .expect("a name");
+        let name = header[..100].split(|byte| *byte == 0).next().expect("a name");
         let octal = std::str::from_utf8(&header[124..135]).expect("digits");
         let length = usize::from_str_radix(octal, 8).expect("a length");
         let text = String::from_utf8_lossy(&behind[..length]).into_owned();
@@ -132,9 +129,7 @@ async fn plant_private_values(cluster: &Cluster) -> Vec<String> {
     let pay = format!("/api/v1/orders/{order}/pay");
     let (status, _) = post(&pay, json!({"payment_method": method})).await;
     assert!(status < 500 || status == 503, "{status}");
-    [subject, &token, &queue_token, method]
-        .map(str::to_owned)
-        .to_vec()
+    [subject, &token, &queue_token, method].map(str::to_owned).to_vec()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -236,27 +231,16 @@ async fn nodes_that_do_not_answer_are_listed_and_without_any_answer_no_bundle_is
     let (out, code, text) = bundle("part.tar.gz", &format!("{to},{closed}")).await;
     assert_eq!(code, 1, "{text}");
     assert!(text.contains(&closed), "{text}");
-    let readme = unpack(&out)
-        .remove("usher-debug/README.txt")
-        .expect("it is there");
-    assert!(
-        readme.contains(&format!("{closed}: everything")),
-        "{readme}"
-    );
+    let readme = unpack(&out).remove("usher-debug/README.txt").expect("it is there");
+    assert!(readme.contains(&format!("{closed}: everything")), "{readme}");
 
     // An existing file is not replaced, and a missing directory is not created.
     let before = std::fs::read(&out).expect("a file");
     let (_, code, text) = bundle("part.tar.gz", &to).await;
-    assert!(
-        code == 1 && text.contains("part.tar.gz: File exists"),
-        "{code} {text}"
-    );
+    assert!(code == 1 && text.contains("part.tar.gz: File exists"), "{code} {text}");
     assert_eq!(std::fs::read(&out).expect("a file"), before);
     let (_, code, text) = bundle("nowhere/all.tar.gz", &to).await;
-    assert!(
-        code == 1 && text.contains("all.tar.gz: No such file"),
-        "{code} {text}"
-    );
+    assert!(code == 1 && text.contains("all.tar.gz: No such file"), "{code} {text}");
 
     let (out, code, text) = bundle("none.tar.gz", &closed).await;
     assert_eq!(code, 3, "{text}");

@@ -60,10 +60,7 @@ pub async fn corrupt(config: &Config, group: u32, count: usize) {
         awaited: false,
     };
     machine.apply(entry).unwrap();
-    snapshots
-        .save(&snapshot.meta, machine.save())
-        .await
-        .unwrap();
+    snapshots.save(&snapshot.meta, machine.save()).await.unwrap();
     storage.close().await;
 }
 
@@ -119,10 +116,7 @@ async fn differing_replicas_are_rebuilt_by_a_majority_or_by_the_operators_choice
     let cluster = TestCluster::start(nodes.clone()).await;
     cluster.await_ready().await;
     let (code, refusal) = follow(TRUST, &nodes[0]).await;
-    assert!(
-        code == 1 && refusal.contains("no replica waits"),
-        "{refusal}"
-    );
+    assert!(code == 1 && refusal.contains("no replica waits"), "{refusal}");
     cluster.stop().await;
     corrupt(&nodes[2], 0, 1).await;
     corrupt(&nodes[1], 1, 1).await;
@@ -136,12 +130,7 @@ async fn differing_replicas_are_rebuilt_by_a_majority_or_by_the_operators_choice
     await_ready(&nodes, TIMEOUT).await;
     let (code, report) = follow(CHECK, &nodes[0]).await;
     let count = |text| report.matches(text).count();
-    let found = [
-        "equal to the",
-        "DIFFERS from the majority",
-        "no majority is equal",
-    ]
-    .map(count);
+    let found = ["equal to the", "DIFFERS from the majority", "no majority is equal"].map(count);
     assert_eq!((code, found), (1, [2, 1, 3]), "{report}");
     await_status(&nodes[2], "replica of group 0 differed at entry").await;
     for node in &nodes {
@@ -174,10 +163,7 @@ async fn differing_replicas_are_rebuilt_by_a_majority_or_by_the_operators_choice
         "{report}"
     );
     let (_, audit_log) = call(nodes[1].admin, &Request::get("/admin/trail")).await;
-    assert!(
-        audit_log.to_string().contains("replica.trust"),
-        "{audit_log}"
-    );
+    assert!(audit_log.to_string().contains("replica.trust"), "{audit_log}");
     let unknown = [
         "cluster",
         "check",

@@ -30,8 +30,7 @@ async fn doctor(flag: &str, path: &Path) -> (i32, String) {
 /// Whether a line has this level and subject, and contains `text`.
 fn has(said: &str, [level, subject, text]: [&str; 3]) -> bool {
     let matches = |line: &str| line.split_whitespace().take(2).eq([level, subject]);
-    said.lines()
-        .any(|line| matches(line) && line.contains(text))
+    said.lines().any(|line| matches(line) && line.contains(text))
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -74,14 +73,8 @@ async fn a_node_fails_until_it_is_started_and_initialized() {
     let stripe = format!(
         "gateway = 'stripe'\nurl = 'http://{url}'\npublishable_key = 'pk_test_1'\nsecret_key_file = {key:?}\nwebhook_secret = 'whsec_12345678'"
     );
-    let mut changed: toml::Table = fs::read_to_string(&settings)
-        .expect("a file")
-        .parse()
-        .expect("TOML");
-    changed.insert(
-        "payments".to_owned(),
-        toml::Value::Table(stripe.parse().expect("TOML")),
-    );
+    let mut changed: toml::Table = fs::read_to_string(&settings).expect("a file").parse().expect("TOML");
+    changed.insert("payments".to_owned(), toml::Value::Table(stripe.parse().expect("TOML")));
     fs::write(&settings, changed.to_string()).expect("a file");
     let (_, said) = doctor("--config", &settings).await;
     assert!(has(&said, ["FAILED", "payments", "To do: restart it"]));

@@ -43,10 +43,7 @@ async fn the_list_of_erased_people_and_certificates_are_synced() {
 
     let erased = format!("backup erased --to erased.json --admin {admin}");
     assert_eq!(steps(&strace, dir.path(), &erased).await, REPLACEMENT);
-    assert_eq!(
-        std::fs::read(dir.path().join("erased.json")).unwrap(),
-        b"[]"
-    );
+    assert_eq!(std::fs::read(dir.path().join("erased.json")).unwrap(), b"[]");
     let key_and_certificate = steps(&strace, dir.path(), "cert create-ca --dir .").await;
     assert_eq!(key_and_certificate, REPLACEMENT.repeat(2));
 }

@@ -40,9 +40,7 @@ async fn get(node: SocketAddr, path: &str) -> (u16, String) {
 async fn lasting_answer(node: SocketAddr, path: &str) -> (u16, String) {
     let (status, body) = get(node, path).await;
     let Ok(serde_json::Value::Object(mut fields)) = serde_json::from_str(&body) else {
-        let lines = body
-            .lines()
-            .filter(|line| !line.starts_with("<body data-now"));
+        let lines = body.lines().filter(|line| !line.starts_with("<body data-now"));
         let page = lines.collect::<String>().replace(&node.to_string(), "");
         return (status, page);
     };
@@ -63,10 +61,7 @@ async fn with_forwarded<T>(front: &FrontProcess, work: impl Future<Output = T>) 
 /// Joins the waiting room, and reserves a seat as soon as the buyer is admitted. Returns the order's id.
 async fn wait_and_reserve(buyer: &mut Buyer, node: SocketAddr, seat: &str) -> String {
     let event_id = buyer.event.clone();
-    let join = calls::queue_join().query(&JoinQuery {
-        event_id,
-        code: None,
-    });
+    let join = calls::queue_join().query(&JoinQuery { event_id, code: None });
     let joined = eventually(async || {
         let answer = buyer.call(&join).await;
         answer.of(&join).ok_or(answer.json().to_string())
@@ -80,9 +75,7 @@ async fn wait_and_reserve(buyer: &mut Buyer, node: SocketAddr, seat: &str) -> St
     })
     .await;
     let wanted = json!({"seat_ids": [seat], "queue_token": token});
-    TestBuyer::new(node, &buyer.headers)
-        .reserve(&buyer.event, wanted)
-        .await
+    TestBuyer::new(node, &buyer.headers).reserve(&buyer.event, wanted).await
 }
 
 /// A front accepts a session that has just begun at a core node, and refuses it by itself after it has ended there.
@@ -172,11 +165,7 @@ async fn arrive(front: SocketAddr, core: SocketAddr, event: &str, name: &str) ->
         if let Some(cookie) = reply.header("set-cookie") {
             cookies = format!("{cookies}; {}", cookie.split(';').next().unwrap());
         }
-        let is_file = |tag: &&str| {
-            ["link", "script", "img"]
-                .iter()
-                .any(|it| tag.starts_with(it))
-        };
+        let is_file = |tag: &&str| ["link", "script", "img"].iter().any(|it| tag.starts_with(it));
         let values = html.split('<').filter(is_file).flat_map(|it| it.split('"'));
         // A `srcset` has several addresses, each followed by a space and a width.
         let words = values.flat_map(|it| it.split(' '));
@@ -256,8 +245,7 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
             let (own, count) = with_forwarded(&front, lasting_answer(front.http, path)).await;
             let is_own = count == 0.0;
             let expected = lasting_answer(core, path).await;
-            let difference =
-                format!("{path}, without a core node: {is_own}\n{own:?}\n{expected:?}");
+            let difference = format!("{path}, without a core node: {is_own}\n{own:?}\n{expected:?}");
             (is_own && own == expected).then_some(()).ok_or(difference)
         })
         .await;
@@ -292,8 +280,7 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
     );
     open_event::submit(&[core], &matinee).await.unwrap();
     eventually(async || {
-        let ((status, _), count) =
-            with_forwarded(&front, get(front.http, "/embed/e/matinee")).await;
+        let ((status, _), count) = with_forwarded(&front, get(front.http, "/embed/e/matinee")).await;
         let is_own = status == 200 && count == 0.0;
         is_own.then_some(()).ok_or(format!("status {status}"))
     })
@@ -305,24 +292,18 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
         visitors += 1;
         let name = format!("visitor{visitors}");
         let (linked, count) = with_forwarded(&front, arrive(front.http, core, &play, &name)).await;
-        (count == 1.0)
-            .then_some(linked)
-            .ok_or(format!("{count} forwarded"))
+        (count == 1.0).then_some(linked).ok_or(format!("{count} forwarded"))
     })
     .await;
     for start in ["/hall/", "/api/v1/charts/", "/api/v1/pictures/"] {
         let path = linked.iter().find(|it| it.starts_with(start)).expect(start);
-        assert!(
-            get(front.http, path).await == get(core, path).await,
-            "{path}"
-        );
+        assert!(get(front.http, path).await == get(core, path).await, "{path}");
     }
 
     // A stream from the front shows a seat that was reserved at a core node.
     let mut stream = TcpStream::connect(front.http).await.unwrap();
     let query = "snapshot=true&sections=%5B%22A%22,%22B%22%5D";
-    let request =
-        format!("GET {seats}?{query} HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n");
+    let request = format!("GET {seats}?{query} HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n");
     stream.write_all(request.as_bytes()).await.unwrap();
     let mut lines = BufReader::new(stream).lines();
     let mut await_line = async |text: &str| {
@@ -357,10 +338,7 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
     cluster.kill_nodes(&[1, 2]);
     front.await_readiness(503, "core node 2").await;
     let (status, problem) = call(front.http, &Request::get(unknown)).await;
-    assert_eq!(
-        (status, problem["error"].as_str()),
-        (503, Some("NOT_READY"))
-    );
+    assert_eq!((status, problem["error"].as_str()), (503, Some("NOT_READY")));
     let mut browser = Connection::new(front.http);
     let page = Request::get("/signin").with_headers("Accept: text/html\r\n");
     let page = browser.call(&page, TIMEOUT).await.unwrap();
@@ -383,10 +361,7 @@ async fn only_a_front_accepts_an_identity_provider_without_its_secret() {
         payments = { gateway = 'sandbox', webhook_secret_file = 'absent' }
         oidc = [{ id = 'a', name = 'A', issuer = 'https://localhost', client_id = 'u', secret_file = 'absent' }]";
     let core = "node_id = 1\ndata_dir = 'data'\npeer = '127.0.0.1:8090'";
-    for (role, expected) in [
-        (core, "oidc.secret_file"),
-        ("role = 'front'", "valid (front)"),
-    ] {
+    for (role, expected) in [(core, "oidc.secret_file"), ("role = 'front'", "valid (front)")] {
         std::fs::write(&file, format!("{role}{settings}")).unwrap();
         let (_, said) = usher(&["config", "check", file.to_str().unwrap()]).await;
         assert!(said.contains(expected), "{said}");

@@ -34,11 +34,7 @@ pub fn unshare_options() -> Option<&'static str> {
     candidates.into_iter().find(|options| {
         let dir = tempfile::tempdir().expect("a directory");
         let script = format!("unshare {options} mount -t tmpfs -o size=1m tmpfs \"$0\"");
-        let output = Command::new("sh")
-            .arg("-c")
-            .arg(script)
-            .arg(dir.path())
-            .output();
+        let output = Command::new("sh").arg("-c").arg(script).arg(dir.path()).output();
         output.is_ok_and(|output| output.status.success())
     })
 }
@@ -72,10 +68,7 @@ fn filler(cluster: &Cluster, index: usize) -> PathBuf {
 
 /// Writes to the disk until it is full.
 pub fn fill_disk(cluster: &Cluster, index: usize) {
-    let mut file = File::options()
-        .create(true)
-        .append(true)
-        .open(filler(cluster, index));
+    let mut file = File::options().create(true).append(true).open(filler(cluster, index));
     let file = file.as_mut().expect("a file");
     for size in [1 << 20, 4_096] {
         loop {
@@ -188,10 +181,7 @@ async fn full_disks_stop_only_new_reservations_until_space_is_free_again() {
             503 | 504 => {}
             _ => panic!("{status} {body}"),
         }
-        assert!(
-            start.elapsed() < TIMEOUT,
-            "not refused with DISK_FULL: {status} {body}"
-        );
+        assert!(start.elapsed() < TIMEOUT, "not refused with DISK_FULL: {status} {body}");
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
     cluster.check_running().expect("all nodes run");

@@ -91,9 +91,7 @@ async fn a_phone_admits_the_ticket_that_somebody_has_printed() {
     std::fs::write(&pdf, file.expect("a file").body).expect("it can be written");
     let paper = root.path().join("paper");
     let mut print = Command::new(pdftoppm);
-    print
-        .args(["-gray", "-r", "100", "-singlefile"])
-        .args([&pdf, &paper]);
+    print.args(["-gray", "-r", "100", "-singlefile"]).args([&pdf, &paper]);
     assert!(print.status().expect("pdftoppm starts").success());
 
     let admin = &cluster.admin_names()[0];
@@ -106,15 +104,8 @@ async fn a_phone_admits_the_ticket_that_somebody_has_printed() {
     );
     let wrong = ["gate-setup", "Door 1", "--event", "matinee", "--admin"];
     let (code, told) = support::usher(&[&wrong[..], &[admin]].concat()).await;
-    assert!(
-        code == 1 && told.contains("no event with this name"),
-        "{told}"
-    );
-    let link = format!(
-        "http://{}/gate#{}",
-        addresses[0],
-        text(&setup["setup_code"])
-    );
+    assert!(code == 1 && told.contains("no event with this name"), "{told}");
+    let link = format!("http://{}/gate#{}", addresses[0], text(&setup["setup_code"]));
     let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("../web/tests/gate/page/paper.mjs");
     let scan = move || {
         let mut node = Command::new("node");

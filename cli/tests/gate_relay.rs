@@ -64,11 +64,7 @@ impl Venue {
     /// The status of a search, and the first ticket that it finds.
     async fn search(&self, text: &str) -> (u16, Value) {
         let path = format!("/api/v1/gate/search?text={text}");
-        let (status, found) = call(
-            self.address,
-            &Request::get(&path).with_headers(&self.phones[0]),
-        )
-        .await;
+        let (status, found) = call(self.address, &Request::get(&path).with_headers(&self.phones[0])).await;
         (status, found["tickets"][0].clone())
     }
 
@@ -119,10 +115,7 @@ async fn a_relay_admits_each_ticket_once_through_a_power_cut_and_without_the_clu
     std::fs::create_dir(&directory).unwrap();
 
     // The hall is full.
-    let import = format!(
-        "/api/v1/events/{}/imported-tickets?accept_seats=true",
-        sold.event
-    );
+    let import = format!("/api/v1/events/{}/imported-tickets?accept_seats=true", sold.event);
     let import = Request::post(&import, "code,name\nTK-0047,Cy Möller\n".as_bytes());
     let (status, _) = call(addresses[0], &import.with_headers(&sold.organizer)).await;
     assert_eq!(status, 201);
@@ -158,14 +151,9 @@ async fn a_relay_admits_each_ticket_once_through_a_power_cut_and_without_the_clu
     venue.hear(addresses[0], &sold, later).await;
     assert_eq!(venue.scan(0, 8, &sold.codes[1]).await, "too_early");
     let doors = ["Door 1", "Door 2"].map(|name| json!({"name": name, "from": in_hours(-1)}));
-    venue
-        .hear(addresses[0], &sold, json!({ "doors": doors }))
-        .await;
+    venue.hear(addresses[0], &sold, json!({ "doors": doors })).await;
     let status = (venue.status)();
-    assert_eq!(
-        (status.connection, status.undelivered),
-        (Connection::Online, 0)
-    );
+    assert_eq!((status.connection, status.undelivered), (Connection::Online, 0));
     venue.cut().await;
 
     cluster.stop().await;

@@ -54,11 +54,7 @@ impl Sale {
         self.requested += 1;
         let body = json!({"event_id": event, "seat_ids": [seat]}).to_string();
         let request = Request::post("/api/v1/seats/reserve", body.as_bytes());
-        call(
-            self.cluster.nodes[0].http,
-            &request.with_headers(&self.bearer),
-        )
-        .await
+        call(self.cluster.nodes[0].http, &request.with_headers(&self.bearer)).await
     }
 
     /// Reserves as soon as the event's shard works. Returns the order's id.
@@ -137,9 +133,7 @@ async fn a_halted_group_stops_nothing_else_and_is_restored_by_skipping_its_entry
     let mut orders = vec![sale.await_reserved(&halting).await];
     let shard = shard_of(&orders[0]);
     let other = loop {
-        let event = sale
-            .create_event(&format!("Other {}", sale.requested))
-            .await;
+        let event = sale.create_event(&format!("Other {}", sale.requested)).await;
         if shard_of(&sale.await_reserved(&event).await) != shard {
             break event;
         }
@@ -172,28 +166,13 @@ async fn a_halted_group_stops_nothing_else_and_is_restored_by_skipping_its_entry
     }
     assert_eq!(call(http, &Request::get("/api/v1/events")).await.0, 200);
     let backup = |name: &str| dir.path().join(name).display().to_string();
-    succeed(&[
-        "backup",
-        "create",
-        "--to",
-        &backup("halted"),
-        "--admin",
-        &admin,
-    ])
-    .await;
+    succeed(&["backup", "create", "--to", &backup("halted"), "--admin", &admin]).await;
 
-    assert_eq!(
-        sale.skip(shard, entry - 1).await,
-        [1, 1],
-        "it was acknowledged"
-    );
+    assert_eq!(sale.skip(shard, entry - 1).await, [1, 1], "it was acknowledged");
     assert_eq!(sale.skip(shard, entry).await, [0, 0]);
     orders.push(sale.await_reserved(&halting).await);
     let (_, event) = call(http, &Request::get(&format!("/api/v1/events/{halting}"))).await;
-    assert!(
-        event["counts"]["held"].as_u64() <= Some(orders.len() as u64),
-        "{event}"
-    );
+    assert!(event["counts"]["held"].as_u64() <= Some(orders.len() as u64), "{event}");
     for order in &orders {
         let path = format!("/api/v1/orders/{order}");
         let (status, order) = call(http, &Request::get(&path).with_headers(&sale.bearer)).await;
@@ -207,10 +186,7 @@ async fn a_halted_group_stops_nothing_else_and_is_restored_by_skipping_its_entry
     // Without the system group, nothing new is set up, and events stay on sale.
     let entry = sale.plant(0).await;
     // It changes nothing but the audit log.
-    let change = Request::post(
-        "/admin/move-leader?anyway=true",
-        br#"{"group": 1, "to": 1}"#,
-    );
+    let change = Request::post("/admin/move-leader?anyway=true", br#"{"group": 1, "to": 1}"#);
     for created in 0.. {
         if !sale.group(0).await["halted_at"].is_null() {
             break;
@@ -238,10 +214,6 @@ async fn a_halted_group_stops_nothing_else_and_is_restored_by_skipping_its_entry
     let config = dir.path().join("node-1.toml").display().to_string();
     let secret = format!("--set=secret={}", "0123456789abcdef".repeat(4));
     let start = ["start", "--exit-with-parent", "--config", &config, &secret];
-    let (code, said) =
-        usher(&[&start[..], &["--set=dev=false", "--plant-panic=1=5"]].concat()).await;
-    assert!(
-        code == 2 && said.contains("only for nodes with dev"),
-        "{said}"
-    );
+    let (code, said) = usher(&[&start[..], &["--set=dev=false", "--plant-panic=1=5"]].concat()).await;
+    assert!(code == 2 && said.contains("only for nodes with dev"), "{said}");
 }

@@ -49,9 +49,7 @@ fn can_create_hosts() -> bool {
         skip("needs root, for network namespaces");
         return false;
     }
-    PROGRAMS
-        .iter()
-        .all(|(name, package)| debian(name, package).is_some())
+    PROGRAMS.iter().all(|(name, package)| debian(name, package).is_some())
 }
 
 /// The logs remain if the scenario fails.

@@ -71,9 +71,7 @@ fn exchange(stream: &mut TcpStream, request: &str) -> String {
         stream.read_exact(&mut byte).expect("a response");
         head.push(byte[0].into());
     }
-    let length = head
-        .lines()
-        .find_map(|it| it.strip_prefix("content-length: "));
+    let length = head.lines().find_map(|it| it.strip_prefix("content-length: "));
     let mut body = vec![0; length.expect("a length").parse().expect("a number")];
     stream.read_exact(&mut body).expect("a body");
     head
@@ -89,14 +87,8 @@ fn response(mut stream: TcpStream) -> (u16, String) {
     let read = stream.read_to_end(&mut bytes);
     let text = String::from_utf8_lossy(&bytes).into_owned();
     read.unwrap_or_else(|error| panic!("{error} after {text:?}"));
-    let status = text
-        .split(' ')
-        .nth(1)
-        .and_then(|status| status.parse().ok());
-    (
-        status.unwrap_or_else(|| panic!("no response: {text:?}")),
-        text,
-    )
+    let status = text.split(' ').nth(1).and_then(|status| status.parse().ok());
+    (status.unwrap_or_else(|| panic!("no response: {text:?}")), text)
 }
 
 /// Keeps this number of connections open until the node refuses a request on a further one. Returns them, and the
@@ -190,8 +182,7 @@ async fn a_node_with_few_open_files_uses_its_hard_limit_and_gives_one_address_on
     assert_eq!(response(other).0, 200);
     drop(idle);
     let settings = dir.path().join("node-1.toml");
-    let (_, said) =
-        support::usher(&["doctor", "--config", settings.to_str().expect("UTF-8")]).await;
+    let (_, said) = support::usher(&["doctor", "--config", settings.to_str().expect("UTF-8")]).await;
     assert!(said.contains("leaves only 300 of"), "{said}");
     cluster.stop().await;
 }
@@ -209,10 +200,7 @@ async fn the_number_of_connections_is_a_setting() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn one_address_cannot_take_all_connections_if_the_proxies_are_known() {
     let dir = tempfile::tempdir().expect("a directory");
-    let settings = [
-        "trusted_proxies=[\"127.0.0.9\"]",
-        "clients.connections_max=20",
-    ];
+    let settings = ["trusted_proxies=[\"127.0.0.9\"]", "clients.connections_max=20"];
     let cluster = node(dir.path(), &settings, None).await;
     let node = cluster.http_addresses()[0];
     let (idle, status, text) = fill(node, 40);
@@ -242,16 +230,11 @@ async fn one_address_cannot_take_all_connections_if_the_proxies_are_known() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn unfinished_forms_count_for_the_client_behind_a_proxy_and_heads_are_limited() {
     let dir = tempfile::tempdir().expect("a directory");
-    let settings = [
-        "trusted_proxies=[\"127.0.0.1\"]",
-        "clients.connections_max=1",
-    ];
+    let settings = ["trusted_proxies=[\"127.0.0.1\"]", "clients.connections_max=1"];
     let cluster = node(dir.path(), &settings, None).await;
     let node = cluster.http_addresses()[0];
     let head = |line: &str, client: u8, further: &str| {
-        format!(
-            "{line} HTTP/1.1\r\nHost: x\r\nConnection: close\r\nX-Forwarded-For: 192.0.2.{client}\r\n{further}\r\n"
-        )
+        format!("{line} HTTP/1.1\r\nHost: x\r\nConnection: close\r\nX-Forwarded-For: 192.0.2.{client}\r\n{further}\r\n")
     };
     let status = |line, client| ask(node, &head(line, client, "")).0;
     let form = "Origin: http://x\r\nSec-Fetch-Site: same-origin\r\nExpect: 100-continue\r\n\

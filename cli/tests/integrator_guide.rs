@@ -105,10 +105,7 @@ fn the_examples_of_the_integrators_guide_print_what_it_says() {
     }
     let dir = tempfile::tempdir().expect("a directory");
     let script = extract_examples(dir.path());
-    let expected: Vec<&str> = script
-        .lines()
-        .filter_map(|line| line.strip_prefix("# => "))
-        .collect();
+    let expected: Vec<&str> = script.lines().filter_map(|line| line.strip_prefix("# => ")).collect();
     assert!(expected.contains(&r#"["paid",2]"#), "{expected:#?}");
 
     let node = DevNode::start(dir.path());

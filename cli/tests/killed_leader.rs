@@ -24,12 +24,7 @@ async fn a_sale_continues_and_keeps_its_paid_orders() {
     let (mut apis, admins) = (cluster.http_addresses(), cluster.admin_addresses());
     let event = open_event_at(&apis).await.id;
     let leaders = group_leaders(&admins).await;
-    let led = |index: &usize| {
-        leaders
-            .values()
-            .filter(|id| **id == cluster.nodes[*index].id)
-            .count()
-    };
+    let led = |index: &usize| leaders.values().filter(|id| **id == cluster.nodes[*index].id).count();
     let leader = (0..3).max_by_key(led).expect("three nodes");
     assert!(led(&leader) >= 2, "it leads a shard: {leaders:?}");
 
@@ -37,15 +32,10 @@ async fn a_sale_continues_and_keeps_its_paid_orders() {
     let buyers = Buyers::start_at(&apis, &event, 6, 1).await;
     buyers.await_paid(ORDERS_PER_STAGE).await;
     cluster.kill_node(leader);
-    buyers
-        .await_paid(buyers.paid_orders().len() + ORDERS_PER_STAGE)
-        .await;
+    buyers.await_paid(buyers.paid_orders().len() + ORDERS_PER_STAGE).await;
     let paid = buyers.stop().await;
 
-    cluster
-        .restart_node(leader, TIMEOUT)
-        .await
-        .expect("it is ready");
+    cluster.restart_node(leader, TIMEOUT).await.expect("it is ready");
     eventually(async || {
         let replica = fetch::replica(admins[leader]).await;
         let groups = replica.map_err(|error| error.to_string())?.groups;
@@ -54,9 +44,7 @@ async fn a_sale_continues_and_keeps_its_paid_orders() {
             let mut stored = stored.iter().filter(|it| it.is_paid());
             !stored.any(|it| it.order_id == sold.order && it.tickets == sold.tickets)
         });
-        lost.map_or(Ok(()), |lost| {
-            Err(format!("the restarted node lacks {lost:?}"))
-        })
+        lost.map_or(Ok(()), |lost| Err(format!("the restarted node lacks {lost:?}")))
     })
     .await;
     let report = verify_nodes(&admins, Some(cluster.provider.address), TIMEOUT).await;

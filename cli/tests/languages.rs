@@ -38,10 +38,7 @@ async fn a_language_from_a_folder_is_used_for_pages_and_emails() {
     let request = br#"{"email": "ann@example.org", "language": "nl"}"#;
     eventually(async || {
         let (status, body) = call(node, &Request::post("/api/v1/signin/codes", request)).await;
-        (200..300)
-            .contains(&status)
-            .then_some(())
-            .ok_or(body.to_string())
+        (200..300).contains(&status).then_some(()).ok_or(body.to_string())
     })
     .await;
     eventually(async || {
@@ -54,10 +51,7 @@ async fn a_language_from_a_folder_is_used_for_pages_and_emails() {
         ("en", ["Jump ahead", "Nederlands"]),
     ] {
         let headers = format!("Accept-Language: {language}\r\n");
-        let (mut connection, request) = (
-            Connection::new(node),
-            Request::get("/").with_headers(&headers),
-        );
+        let (mut connection, request) = (Connection::new(node), Request::get("/").with_headers(&headers));
         let reply = connection.call(&request, Duration::from_secs(60)).await;
         let page = String::from_utf8_lossy(reply.expect("a page").body);
         assert!(expected.iter().all(|text| page.contains(text)), "{page}");

@@ -23,10 +23,7 @@ pub async fn run(cluster: &mut Cluster, event: &str) {
     assert!(code == 1 && text.contains("Nothing was changed"), "{text}");
     // The repair of one shard waits for the others, and the manual's command may name it again.
     let (code, text) = usher(&[&repair[..], &["2", "--yes", "--timeout", "0"]].concat()).await;
-    assert!(
-        code == 1 && text.contains("WARNING: shard 3 has no majority"),
-        "{text}"
-    );
+    assert!(code == 1 && text.contains("WARNING: shard 3 has no majority"), "{text}");
     let expected = [
         "unreachable:  5, 6\n  new voters:   1, 2, 3\n  its sales:    continue",
         "shard 4 continues in generation 1",
@@ -48,8 +45,5 @@ pub async fn run(cluster: &mut Cluster, event: &str) {
     }
     eventually(async || cluster.rebalance().await.map_err(|it| it.to_string())).await;
     let checked = succeed(&["cluster", "check", "--admin", &core]).await;
-    assert!(
-        checked.contains("group 4: 6 replicas are equal"),
-        "{checked}"
-    );
+    assert!(checked.contains("group 4: 6 replicas are equal"), "{checked}");
 }

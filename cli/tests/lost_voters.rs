@@ -22,11 +22,7 @@ pub async fn run(cluster: &mut Cluster, event: &str, dir: &Path) {
 }
 
 fn config_file(cluster: &Cluster, index: usize) -> String {
-    cluster.nodes[index]
-        .dir
-        .with_extension("toml")
-        .display()
-        .to_string()
+    cluster.nodes[index].dir.with_extension("toml").display().to_string()
 }
 
 fn disk(cluster: &Cluster, index: usize) -> PathBuf {
@@ -35,9 +31,7 @@ fn disk(cluster: &Cluster, index: usize) -> PathBuf {
 
 fn start_without_disk(cluster: &mut Cluster, index: usize) {
     fs::rename(&cluster.nodes[index].dir, disk(cluster, index)).unwrap();
-    cluster
-        .start_node_with(index, &["--replace".to_owned()])
-        .unwrap();
+    cluster.start_node_with(index, &["--replace".to_owned()]).unwrap();
 }
 
 fn return_disk(cluster: &mut Cluster, index: usize) {
@@ -49,9 +43,7 @@ fn return_disk(cluster: &mut Cluster, index: usize) {
 async fn two_shard_nodes_start_without_their_disks(cluster: &mut Cluster, event: &str, dir: &Path) {
     let core = cluster.nodes[0].admin.to_string();
     cluster.kill_nodes(&[3, 4]);
-    [3, 4]
-        .into_iter()
-        .for_each(|index| start_without_disk(cluster, index));
+    [3, 4].into_iter().for_each(|index| start_without_disk(cluster, index));
 
     eventually(async || {
         let log = fs::read_to_string(cluster.nodes[3].dir.with_extension("log")).unwrap();
@@ -64,25 +56,17 @@ async fn two_shard_nodes_start_without_their_disks(cluster: &mut Cluster, event:
     let warning = status
         .lines()
         .find(|line| line.contains("WARNING: shard 2 has no majority"));
-    let is_helpful =
-        |line: &str| line.contains(": 4, 5.") && line.contains("repair-shard --shard 1,2,3,4");
+    let is_helpful = |line: &str| line.contains(": 4, 5.") && line.contains("repair-shard --shard 1,2,3,4");
     assert!(code == 1 && warning.is_some_and(is_helpful), "{status}");
     eventually(async || {
-        let leads = metrics(cluster.nodes[5].admin)
-            .await
-            .sum("usher_raft_leads", &[]);
-        (leads == 0.0)
-            .then_some(())
-            .ok_or(format!("it leads {leads} groups"))
+        let leads = metrics(cluster.nodes[5].admin).await.sum("usher_raft_leads", &[]);
+        (leads == 0.0).then_some(()).ok_or(format!("it leads {leads} groups"))
     })
     .await;
 
     let marked = dir.join("marked").display().to_string();
     let created = succeed(&["backup", "create", "--to", &marked, "--admin", &core]).await;
-    assert!(
-        created.contains("WARNING: shard 2 had no majority"),
-        "{created}"
-    );
+    assert!(created.contains("WARNING: shard 2 had no majority"), "{created}");
     let config = Config::load(Path::new(&config_file(cluster, 0))).unwrap();
     let job = Job {
         settings: BackupSettings {
@@ -99,10 +83,7 @@ async fn two_shard_nodes_start_without_their_disks(cluster: &mut Cluster, event:
         ..Job::default()
     };
     let report = scheduled::run(&job).await;
-    assert_eq!(
-        (report.warning, report.lost_shards),
-        (None, vec![1, 2, 3, 4])
-    );
+    assert_eq!((report.warning, report.lost_shards), (None, vec![1, 2, 3, 4]));
 
     for index in [3, 4] {
         return_disk(cluster, index);
@@ -110,12 +91,8 @@ async fn two_shard_nodes_start_without_their_disks(cluster: &mut Cluster, event:
     }
     let berta = TestBuyer::sign_in(cluster.nodes[0].http, "berta").await;
     berta.buy(event, best(1)).await;
-    let is_unchanged =
-        |members: &server::admin::MembersView| members.nodes.iter().map(|node| node.id).eq(1..=6);
-    cluster
-        .await_members("the disks' return", is_unchanged)
-        .await
-        .unwrap();
+    let is_unchanged = |members: &server::admin::MembersView| members.nodes.iter().map(|node| node.id).eq(1..=6);
+    cluster.await_members("the disks' return", is_unchanged).await.unwrap();
     let later = dir.join("later");
     succeed(&[
         "backup",
@@ -129,10 +106,7 @@ async fn two_shard_nodes_start_without_their_disks(cluster: &mut Cluster, event:
     ])
     .await;
     let (later, _) = Manifest::read(&later).unwrap();
-    assert!(
-        later.previous.is_none() && later.lost_shards.is_empty(),
-        "{later:?}"
-    );
+    assert!(later.previous.is_none() && later.lost_shards.is_empty(), "{later:?}");
 }
 
 async fn a_disk_returns_after_its_node_was_replaced(cluster: &mut Cluster) {
@@ -143,45 +117,24 @@ async fn a_disk_returns_after_its_node_was_replaced(cluster: &mut Cluster) {
 
     return_disk(cluster, 3);
     let (code, text) = usher(&["start", "--config", &config_file(cluster, 3)]).await;
-    assert!(
-        code == 1 && text.contains("node 4 was replaced by node 1004"),
-        "{text}"
-    );
-    cluster
-        .start_node_with(3, &["--replace".to_owned()])
-        .unwrap();
+    assert!(code == 1 && text.contains("node 4 was replaced by node 1004"), "{text}");
+    cluster.start_node_with(3, &["--replace".to_owned()]).unwrap();
     let is_back = |members: &server::admin::MembersView| {
-        members.gone.contains(&1_004)
-            && members
-                .nodes
-                .iter()
-                .any(|node| node.id == 2_004 && node.votes == 4)
+        members.gone.contains(&1_004) && members.nodes.iter().any(|node| node.id == 2_004 && node.votes == 4)
     };
-    cluster
-        .await_members("the second replacement", is_back)
-        .await
-        .unwrap();
+    cluster.await_members("the second replacement", is_back).await.unwrap();
 }
 
-async fn a_core_node_that_was_down_recovers_the_orders_of_the_shard_nodes(
-    cluster: &mut Cluster,
-    event: &str,
-) {
+async fn a_core_node_that_was_down_recovers_the_orders_of_the_shard_nodes(cluster: &mut Cluster, event: &str) {
     cluster.kill_node(0);
     let carla = TestBuyer::sign_in(cluster.nodes[1].http, "carla").await;
     carla.buy(event, best(1)).await;
     let config = config_file(cluster, 0);
     let (code, text) = usher(&["recover", "--config", &config, "--dry-run"]).await;
-    assert!(
-        code == 1 && text.contains("a majority of every group"),
-        "{text}"
-    );
+    assert!(code == 1 && text.contains("a majority of every group"), "{text}");
 
     cluster.kill_nodes(&[1, 2]);
-    let id = Config::load(Path::new(&config))
-        .unwrap()
-        .cluster_id
-        .to_string();
+    let id = Config::load(Path::new(&config)).unwrap().cluster_id.to_string();
     let recover = [
         "recover",
         "--config",

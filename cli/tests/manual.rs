@@ -7,14 +7,7 @@ use std::path::{Path, PathBuf};
 use clap::CommandFactory;
 use server::settings::{KEYS, Key};
 
-const FOLDERS_LEFT_OUT: [&str; 6] = [
-    "docs",
-    "target",
-    "releases",
-    "node_modules",
-    ".git",
-    "regressions",
-];
+const FOLDERS_LEFT_OUT: [&str; 6] = ["docs", "target", "releases", "node_modules", ".git", "regressions"];
 
 /// Names of other programs: Apple's, Python's, Caddy's, PostgreSQL's, Prometheus' and those of object stores.
 const FOREIGN: [&str; 22] = [
@@ -43,9 +36,7 @@ const FOREIGN: [&str; 22] = [
 ];
 
 pub fn project() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
-        .parent()
-        .expect("the workspace")
+    Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the workspace")
 }
 
 /// The README and all pages of the manual, by their paths in the repository. Architecture decisions are left
@@ -87,10 +78,7 @@ fn code(text: &str) -> Vec<&str> {
     let mut found = Vec::new();
     for (number, part) in text.split("```").enumerate() {
         match number % 2 {
-            0 => found.extend(
-                part.lines()
-                    .flat_map(|line| line.split('`').skip(1).step_by(2)),
-            ),
+            0 => found.extend(part.lines().flat_map(|line| line.split('`').skip(1).step_by(2))),
             _ => found.extend(part.lines().skip(1)),
         }
     }
@@ -146,10 +134,7 @@ fn wrong_word<'a>(program: &clap::Command, words: &'a str) -> Option<&'a str> {
             command = inner;
         } else if command.has_subcommands() {
             // `usher ...` in a sentence, or the name of the user.
-            let is_command = word.len() > 1
-                && word
-                    .bytes()
-                    .all(|byte| byte.is_ascii_lowercase() || byte == b'-');
+            let is_command = word.len() > 1 && word.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-');
             return is_command.then_some(word);
         }
     }
@@ -168,8 +153,8 @@ fn routes_of_the_manual_exist() {
             let words: Vec<&str> = line.split_whitespace().collect();
             for pair in words.windows(2) {
                 let path = pair[1].split(['?', ',']).next().unwrap_or_default();
-                let is_route = ["GET", "POST", "PUT", "PATCH", "DELETE"].contains(&pair[0])
-                    && path.starts_with("/api/v1/");
+                let is_route =
+                    ["GET", "POST", "PUT", "PATCH", "DELETE"].contains(&pair[0]) && path.starts_with("/api/v1/");
                 if is_route && !known.contains(&format!("{} {}", pair[0], without_names(path))) {
                     unknown.insert(format!("{chapter}: {} {path}", pair[0]));
                 }
@@ -197,10 +182,7 @@ fn variant(name: &str) -> String {
         let (first, rest) = word.split_at(word.len().min(1));
         first.to_uppercase() + rest
     };
-    format!(
-        "    {}",
-        name.split('_').map(capitalized).collect::<String>()
-    )
+    format!("    {}", name.split('_').map(capitalized).collect::<String>())
 }
 
 /// Names with an underscore: settings, fields, metrics, errors, alarms' labels, checkers and variables.
@@ -221,13 +203,8 @@ fn names_of_the_manual_are_in_the_sources() {
                 let is_placeholder = word.bytes().all(|byte| !byte.is_ascii_lowercase())
                     && (word.ends_with("_ID") || word.ends_with("_DIR"));
                 let plain = word.strip_prefix("usher_").unwrap_or(word);
-                let plain = plain
-                    .strip_prefix("api_")
-                    .unwrap_or(plain)
-                    .trim_end_matches("_total");
-                let is_known = whole.contains(plain)
-                    || sources.contains(plain)
-                    || sources.contains(&variant(plain));
+                let plain = plain.strip_prefix("api_").unwrap_or(plain).trim_end_matches("_total");
+                let is_known = whole.contains(plain) || sources.contains(plain) || sources.contains(&variant(plain));
                 if !is_placeholder && !FOREIGN.contains(&word) && !is_known {
                     unknown.insert(format!("{chapter}: {word}"));
                 }

@@ -122,9 +122,7 @@ async fn reserve_until_stopped(
         let request = request.with_headers(&headers);
         // The same request, to one node after the other, until the response is final.
         for attempt in 0_usize.. {
-            let answer = pools[(number + attempt) % pools.len()]
-                .call(&request, TIMEOUT)
-                .await;
+            let answer = pools[(number + attempt) % pools.len()].call(&request, TIMEOUT).await;
             match answer {
                 Ok(answer) if matches!(answer.status, 200 | 201) => {
                     let order: Value = serde_json::from_slice(&answer.body).expect("an order");
@@ -132,8 +130,7 @@ async fn reserve_until_stopped(
                     granted.push((order, headers.clone()));
                     break;
                 }
-                Ok(answer)
-                    if matches!(answer.status, 409 | 429 | 500 | 503 | 504) && attempt < 200 => {}
+                Ok(answer) if matches!(answer.status, 409 | 429 | 500 | 503 | 504) && attempt < 200 => {}
                 Err(_) if attempt < 200 => {}
                 other => panic!("{subject}: {other:?}"),
             }
@@ -151,11 +148,7 @@ async fn a_cluster_grows_to_five_nodes_and_shrinks_to_four_while_buyers_reserve(
     let started = Cluster::start_program(&plan, USHER.into()).await;
     let mut cluster = started.expect("all nodes are ready");
     let apis = cluster.http_addresses();
-    let admins: Vec<String> = cluster
-        .admin_addresses()
-        .iter()
-        .map(ToString::to_string)
-        .collect();
+    let admins: Vec<String> = cluster.admin_addresses().iter().map(ToString::to_string).collect();
     succeed(&["cluster", "watch", "--admin", &admins[1]]).await;
 
     let sections: Vec<Value> = (0..4)
@@ -188,10 +181,7 @@ async fn a_cluster_grows_to_five_nodes_and_shrinks_to_four_while_buyers_reserve(
         .collect();
 
     // Two more nodes, each of which finds the cluster through one member.
-    let mut joined_nodes = [
-        join(dir.path(), 4, 1, |_| {}),
-        join(dir.path(), 5, 2, |_| {}),
-    ];
+    let mut joined_nodes = [join(dir.path(), 4, 1, |_| {}), join(dir.path(), 5, 2, |_| {})];
     for _ in 0..200 {
         if counts(&members(&admins[2]).await, "replicas").len() == 5 {
             break;
@@ -204,58 +194,28 @@ async fn a_cluster_grows_to_five_nodes_and_shrinks_to_four_while_buyers_reserve(
         for _ in 0..200 {
             // Refused until the node has received the catalogue.
             let (_, seen) = call(node.admin, &Request::get("/admin/members")).await;
-            if seen["nodes"]
-                .as_array()
-                .is_some_and(|nodes| nodes.len() == 5)
-            {
+            if seen["nodes"].as_array().is_some_and(|nodes| nodes.len() == 5) {
                 break;
             }
             tokio::time::sleep(Duration::from_millis(100)).await;
         }
     }
     let joined = members(&joined_nodes[1].admin.to_string()).await;
-    assert_eq!(
-        counts(&joined, "replicas"),
-        [(1, 3), (2, 3), (3, 3), (4, 3), (5, 3)]
-    );
-    assert_eq!(
-        counts(&joined, "votes"),
-        [(1, 3), (2, 3), (3, 3), (4, 0), (5, 0)]
-    );
+    assert_eq!(counts(&joined, "replicas"), [(1, 3), (2, 3), (3, 3), (4, 3), (5, 3)]);
+    assert_eq!(counts(&joined, "votes"), [(1, 3), (2, 3), (3, 3), (4, 0), (5, 0)]);
 
     // A dry run shows the steps and changes nothing.
     let admin4 = joined_nodes[0].admin.to_string();
     let planned = succeed(&["cluster", "rebalance", "--dry-run", "--admin", &admin4]).await;
     assert!(planned.contains("vote"), "{planned}");
-    assert_eq!(
-        counts(&members(&admins[0]).await, "votes"),
-        counts(&joined, "votes")
-    );
-    succeed(&[
-        "cluster",
-        "rebalance",
-        "--wait",
-        "--timeout",
-        "120",
-        "--admin",
-        &admin4,
-    ])
-    .await;
+    assert_eq!(counts(&members(&admins[0]).await, "votes"), counts(&joined, "votes"));
+    succeed(&["cluster", "rebalance", "--wait", "--timeout", "120", "--admin", &admin4]).await;
     let balanced = members(&admins[0]).await;
     let votes = counts(&balanced, "votes");
-    assert_eq!(
-        votes.iter().map(|(_, votes)| votes).sum::<u64>(),
-        9,
-        "{votes:?}"
-    );
+    assert_eq!(votes.iter().map(|(_, votes)| votes).sum::<u64>(), 9, "{votes:?}");
+    assert!(votes.iter().all(|(_, votes)| (1..=2).contains(votes)), "{votes:?}");
     assert!(
-        votes.iter().all(|(_, votes)| (1..=2).contains(votes)),
-        "{votes:?}"
-    );
-    assert!(
-        counts(&balanced, "leads")
-            .iter()
-            .all(|(_, leads)| *leads <= 1),
+        counts(&balanced, "leads").iter().all(|(_, leads)| *leads <= 1),
         "{balanced}"
     );
 
@@ -275,10 +235,7 @@ async fn a_cluster_grows_to_five_nodes_and_shrinks_to_four_while_buyers_reserve(
     assert_eq!(counts(&drained, "votes")[0], (1, 0));
     assert_eq!(counts(&drained, "leads")[0], (1, 0));
     let ready = Pool::new(apis[0], 1);
-    let ready = ready
-        .call(&Request::get("/readyz"), TIMEOUT)
-        .await
-        .expect("an answer");
+    let ready = ready.call(&Request::get("/readyz"), TIMEOUT).await.expect("an answer");
     assert_eq!(ready.status, 503);
     succeed(&[
         "cluster",
@@ -309,10 +266,7 @@ async fn a_cluster_grows_to_five_nodes_and_shrinks_to_four_while_buyers_reserve(
         refuse(&args, reason).await;
     }
     let mut foreign = join(dir.path(), 6, 2, |config| {
-        config.insert(
-            "cluster_id".into(),
-            "0190b1a0-0000-7000-8000-00000000000f".into(),
-        );
+        config.insert("cluster_id".into(), "0190b1a0-0000-7000-8000-00000000000f".into());
     });
     // Not with `wait`, which closes standard input and so stops the node.
     let mut exit = None;
@@ -353,8 +307,7 @@ async fn a_cluster_grows_to_five_nodes_and_shrinks_to_four_while_buyers_reserve(
 
 /// Whether node 1 has only its replica of the system group left, and nothing but files blocks its removal.
 fn awaits_only_files(members: &Value) -> bool {
-    let is_only_reason =
-        members["blocked"][0]["group"].is_null() && members["blocked"][1].is_null();
+    let is_only_reason = members["blocked"][0]["group"].is_null() && members["blocked"][1].is_null();
     is_only_reason && counts(members, "replicas")[0] == (1, 1)
 }
 
@@ -365,10 +318,7 @@ async fn a_new_node_fetches_files_and_a_removal_waits_for_those_that_no_node_has
     let dir = tempfile::tempdir().expect("a directory");
     let started = Cluster::start_program(&Plan::new(3, 1, dir.path()), USHER.into()).await;
     let mut cluster = started.expect("all nodes are ready");
-    let (apis, admin) = (
-        cluster.http_addresses(),
-        cluster.admin_addresses()[1].to_string(),
-    );
+    let (apis, admin) = (cluster.http_addresses(), cluster.admin_addresses()[1].to_string());
     succeed(&["cluster", "watch", "--admin", &admin]).await;
     let token = open_event::token(&ClusterClient::new(&apis, 1), "olga", "organizer").await;
     let headers = bearer(&token.expect("a token"));
@@ -393,15 +343,7 @@ async fn a_new_node_fetches_files_and_a_removal_waits_for_those_that_no_node_has
     };
     await_copies().await;
     succeed(&["cluster", "watch", "--admin", &admin]).await;
-    let abandon = [
-        "cluster",
-        "remove",
-        "1",
-        "--abandon-files",
-        "--wait",
-        "--admin",
-        &admin,
-    ];
+    let abandon = ["cluster", "remove", "1", "--abandon-files", "--wait", "--admin", &admin];
     refuse(&abandon, "PLAN_BLOCKED").await;
 
     cluster.kill_node(0);
@@ -422,10 +364,7 @@ async fn a_new_node_fetches_files_and_a_removal_waits_for_those_that_no_node_has
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
     let reason = seen["blocked"][0]["reason"].as_str().unwrap_or_default();
-    assert!(
-        reason.contains("no node that answers has 1 of them"),
-        "{seen}"
-    );
+    assert!(reason.contains("no node that answers has 1 of them"), "{seen}");
     succeed(&abandon).await;
     assert_eq!(members(&admin).await["gone"], json!([1]));
 

@@ -77,13 +77,8 @@ impl TestNode {
             "queue": {"admit_per_minute": 60},
             "sections": [{"name": "S", "rows": 4, "seats_per_row": 10, "price": 1_000}],
         });
-        let made = self
-            .post_to_api("/api/v1/events", &bearer, &event.to_string())
-            .await;
-        made["event_id"]
-            .as_str()
-            .unwrap_or_else(|| panic!("{made}"))
-            .to_owned()
+        let made = self.post_to_api("/api/v1/events", &bearer, &event.to_string()).await;
+        made["event_id"].as_str().unwrap_or_else(|| panic!("{made}")).to_owned()
     }
 
     async fn post_to_api(&self, path: &str, bearer: &str, body: &str) -> Value {
@@ -129,34 +124,19 @@ impl LiveStream {
     }
 }
 
-async fn send(
-    router: Router,
-    method: Method,
-    path: &str,
-    headers: &[(&str, &str)],
-    body: &str,
-) -> Response {
+async fn send(router: Router, method: Method, path: &str, headers: &[(&str, &str)], body: &str) -> Response {
     let request = Request::builder().method(method).uri(path);
     let request = headers
         .iter()
         .filter(|(_, value)| !value.is_empty())
-        .fold(request, |request, (name, value)| {
-            request.header(*name, *value)
-        });
+        .fold(request, |request, (name, value)| request.header(*name, *value));
     let request = request.header("content-type", "application/json");
-    let request = request
-        .body(Body::from(body.to_owned()))
-        .expect("a request");
+    let request = request.body(Body::from(body.to_owned())).expect("a request");
     router.oneshot(request).await.expect("an answer")
 }
 
 async fn text_of(answer: Response) -> String {
-    let bytes = answer
-        .into_body()
-        .collect()
-        .await
-        .expect("a body")
-        .to_bytes();
+    let bytes = answer.into_body().collect().await.expect("a body").to_bytes();
     String::from_utf8(bytes.to_vec()).expect("text")
 }
 
@@ -178,14 +158,7 @@ async fn the_console_is_complete_and_loads_nothing_from_other_sites() {
         "{policy}"
     );
     let html = text_of(page).await;
-    for inline in [
-        "<style",
-        " style=",
-        " onclick=",
-        "javascript:",
-        "http://",
-        "https://",
-    ] {
+    for inline in ["<style", " style=", " onclick=", "javascript:", "http://", "https://"] {
         assert!(!html.contains(inline), "{inline}");
     }
     assert!(html.contains("<noscript>"));
@@ -241,9 +214,7 @@ async fn all_browsers_receive_the_same_states_and_their_number_is_limited() {
 
     let is_complete = |state: &Value| {
         let members = state["members"]["nodes"].as_array().map_or(0, Vec::len);
-        state["events"]
-            .as_array()
-            .is_some_and(|events| !events.is_empty())
+        state["events"].as_array().is_some_and(|events| !events.is_empty())
             && state["api"]["reserves_per_s"].is_number()
             && members == 1
     };
@@ -267,10 +238,7 @@ async fn all_browsers_receive_the_same_states_and_their_number_is_limited() {
             (&json!(1), &json!(true))
         );
     }
-    assert_eq!(
-        state["releases"]["nodes"][0]["release"],
-        env!("CARGO_PKG_VERSION")
-    );
+    assert_eq!(state["releases"]["nodes"][0]["release"], env!("CARGO_PKG_VERSION"));
 
     // A second browser receives identical bytes, because each state is serialized only once.
     let mut second = node.open_stream().await;
@@ -297,9 +265,7 @@ async fn all_browsers_receive_the_same_states_and_their_number_is_limited() {
     // A closed stream makes room for another one.
     rest.pop();
     drop((first, second, rest));
-    let again = node
-        .console(Method::GET, "/admin/live?pictures=1", "")
-        .await;
+    let again = node.console(Method::GET, "/admin/live?pictures=1", "").await;
     let all = text_of(again).await;
     assert_eq!(all.matches("event: picture\n").count(), 1, "{all}");
 }
@@ -314,17 +280,9 @@ async fn an_operators_changes_of_a_sale_follow_the_rules_for_organizers_and_are_
         (answer.status().as_u16(), json_of(answer).await)
     };
     let (status, answer) = change(r#"{"action": "pause"}"#).await;
-    assert_eq!(
-        (status, &answer["sale"]),
-        (200, &json!("paused")),
-        "{answer}"
-    );
+    assert_eq!((status, &answer["sale"]), (200, &json!("paused")), "{answer}");
     let (status, answer) = change(r#"{"admit_per_minute": 7}"#).await;
-    assert_eq!(
-        (status, &answer["admit_per_minute"]),
-        (200, &json!(7)),
-        "{answer}"
-    );
+    assert_eq!((status, &answer["admit_per_minute"]), (200, &json!(7)), "{answer}");
     assert_eq!(change(r#"{"action": "close"}"#).await.0, 200);
     // The errors are the same as for organizers.
     for (body, error) in [
@@ -338,18 +296,14 @@ async fn an_operators_changes_of_a_sale_follow_the_rules_for_organizers_and_are_
         assert_eq!(answer["error"], error, "{body}: {answer}");
     }
     let unknown = "/admin/events/nobody/sale";
-    let unknown = node
-        .console(Method::PATCH, unknown, r#"{"action": "open"}"#)
-        .await;
+    let unknown = node.console(Method::PATCH, unknown, r#"{"action": "open"}"#).await;
     assert_eq!(json_of(unknown).await["error"], "EVENT_UNKNOWN");
 
     let log = node.console(Method::GET, "/admin/trail", "").await;
     let log = json_of(log).await;
     let records = log["records"].as_array().expect("records").iter();
     let changes = records.map(|record| (record["action"].as_str(), record["by"].as_str()));
-    let changes: Vec<_> = changes
-        .map(|(action, by)| (action.unwrap(), by.unwrap()))
-        .collect();
+    let changes: Vec<_> = changes.map(|(action, by)| (action.unwrap(), by.unwrap())).collect();
     let by_operator = ["sale.pause", "sale.rate", "sale.close"].map(|action| (action, "unproven"));
     let expected = [("cluster.init", "unproven"), ("event.create", "person")];
     assert_eq!(changes, [&expected[..], &by_operator[..]].concat());
@@ -366,17 +320,11 @@ async fn pages_of_other_sites_cannot_use_any_route() {
     ];
     let table = server::admin::table();
     for (method, path, _) in table {
-        let path = path
-            .replace("{node}", "99")
-            .replace("{id}", "0000000000000000");
+        let path = path.replace("{node}", "99").replace("{id}", "0000000000000000");
         for headers in foreign {
             let router = node.admin_router.clone();
             let answer = send(router, method.clone(), &path, headers, "{}").await;
-            assert_eq!(
-                answer.status(),
-                StatusCode::FORBIDDEN,
-                "{method} {path} {headers:?}"
-            );
+            assert_eq!(answer.status(), StatusCode::FORBIDDEN, "{method} {path} {headers:?}");
             assert_eq!(json_of(answer).await["error"], "ORIGIN_FOREIGN");
         }
     }
@@ -402,10 +350,7 @@ async fn streams_are_closed_properly_when_the_node_stops() {
     let (stop, stopped) = tokio::sync::oneshot::channel::<()>();
     let (started, ready) = tokio::sync::oneshot::channel::<()>();
     let TestNode {
-        server,
-        admin,
-        _dir,
-        ..
+        server, admin, _dir, ..
     } = node;
     let started = std::sync::Mutex::new(Some(started));
     let running = tokio::spawn(async move {
@@ -421,14 +366,9 @@ async fn streams_are_closed_properly_when_the_node_stops() {
         server.serve_and_report(stop, notify, None).await
     });
     ready.await.expect("the node serves requests");
-    let mut connection = tokio::net::TcpStream::connect(admin)
-        .await
-        .expect("connected");
+    let mut connection = tokio::net::TcpStream::connect(admin).await.expect("connected");
     let request = format!("GET /admin/live HTTP/1.1\r\nHost: {admin}\r\n\r\n");
-    connection
-        .write_all(request.as_bytes())
-        .await
-        .expect("sent");
+    connection.write_all(request.as_bytes()).await.expect("sent");
     let mut answer = vec![0; 64];
     let read = connection.read(&mut answer).await.expect("an answer");
     assert!(answer[..read].starts_with(b"HTTP/1.1 200"));

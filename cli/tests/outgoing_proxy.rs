@@ -31,10 +31,7 @@ async fn start_proxy() -> (String, Targets) {
             let Some(head) = read_head(&mut client).await else {
                 continue;
             };
-            assert!(
-                head.starts_with("CONNECT ") && head.contains(CREDENTIALS),
-                "{head}"
-            );
+            assert!(head.starts_with("CONNECT ") && head.contains(CREDENTIALS), "{head}");
             let target = head.split(' ').nth(1).unwrap();
             log.lock().unwrap().push(target.to_owned());
             let port: u16 = target.rsplit_once(':').unwrap().1.parse().unwrap();
@@ -58,9 +55,7 @@ async fn start_receiver() -> u16 {
                     .write_all(b"HTTP/1.1 204 OK\r\nConnection: close\r\n\r\n")
                     .await
                     .unwrap();
-                tokio::spawn(
-                    async move { tokio::io::copy(&mut client, &mut tokio::io::sink()).await },
-                );
+                tokio::spawn(async move { tokio::io::copy(&mut client, &mut tokio::io::sink()).await });
             }
         }
     });
@@ -95,8 +90,7 @@ async fn run_with_proxy(proxy: &str, command: &str) -> (Option<i32>, String) {
 #[tokio::test]
 async fn the_relay_and_the_check_of_a_draw_use_the_proxy_only_with_the_option() {
     let ((proxy, tunnels), (shop, _)) = (start_proxy().await, start_refusing_server().await);
-    let relay =
-        "gate-relay --setup-code code --dir relay --door A --host 127.0.0.1 --listen 127.0.0.1:0";
+    let relay = "gate-relay --setup-code code --dir relay --door A --host 127.0.0.1 --listen 127.0.0.1:0";
     for command in [
         format!("{relay} --shop http://{shop}"),
         format!("verify-draw http://{shop}/queue/draw"),
@@ -174,28 +168,15 @@ async fn payments_and_webhooks_use_the_proxy_only_with_the_setting() {
     let event = open_event::submit(&nodes, &event).await.unwrap();
     let buy = async || {
         let mut buyer = Buyer::sign_in(&nodes, "anna", &event.id).await.unwrap();
-        let order = eventually(async || {
-            buyer
-                .reserve_best(1)
-                .await
-                .order()
-                .ok_or("no seat".to_owned())
-        })
-        .await;
+        let order = eventually(async || buyer.reserve_best(1).await.order().ok_or("no seat".to_owned())).await;
         assert_eq!(buyer.pay(&order, "pm_ok").await.json()["status"], "paid");
     };
     // Sends a test message to a new webhook, and waits for a text in its delivery log.
     let deliver = async |expected: &str| {
         let mut organizer = Buyer::new(nodes[0], event.organizer_header.clone(), "");
-        let webhook =
-            json!({"url": format!("http://localhost:{receiver}"), "types": ["ticket_imported"]});
-        let created = organizer
-            .post("/api/v1/organizer/webhooks", &webhook)
-            .await
-            .json();
-        let id = created["webhook_id"]
-            .as_str()
-            .unwrap_or_else(|| panic!("{created}"));
+        let webhook = json!({"url": format!("http://localhost:{receiver}"), "types": ["ticket_imported"]});
+        let created = organizer.post("/api/v1/organizer/webhooks", &webhook).await.json();
+        let id = created["webhook_id"].as_str().unwrap_or_else(|| panic!("{created}"));
         organizer.call(&calls::subscription_test(id)).await;
         eventually(async || {
             let log = organizer
@@ -216,19 +197,12 @@ async fn payments_and_webhooks_use_the_proxy_only_with_the_setting() {
     let provider = format!("localhost:{}", cluster.provider.address.port());
     let url = format!("USHER_PAYMENTS__URL=http://{provider}");
     let allow = "USHER_WEBHOOKS__ALLOW=['127.0.0.1']";
-    restart(&mut cluster, &[&proxy, enabled, &url, allow])
-        .await
-        .unwrap();
+    restart(&mut cluster, &[&proxy, enabled, &url, allow]).await.unwrap();
     buy().await;
     deliver(":204").await;
     assert_eq!(tunnels(), [format!("127.0.0.1:{receiver}"), provider]);
 
-    let exempt = [
-        &proxy,
-        enabled,
-        "NO_PROXY=127.0.0.0/8",
-        "USHER_WEBHOOKS__ALLOW=[]",
-    ];
+    let exempt = [&proxy, enabled, "NO_PROXY=127.0.0.0/8", "USHER_WEBHOOKS__ALLOW=[]"];
     restart(&mut cluster, &exempt).await.unwrap();
     tunnels();
     buy().await;

@@ -48,9 +48,7 @@ impl Proxy {
         let log = dir.join("proxy.log");
         let output = File::create(&log).expect("a file");
         command.stdin(Stdio::null());
-        command
-            .stdout(output.try_clone().expect("a file"))
-            .stderr(output);
+        command.stdout(output.try_clone().expect("a file")).stderr(output);
         let process = command.spawn();
         let mut proxy = Self {
             process: process.expect("the proxy starts"),
@@ -71,9 +69,7 @@ impl Proxy {
 
 /// Reads a configuration from `deploy/` and replaces each of these texts, which it must contain.
 fn configuration(name: &str, replaced: &[(&str, &str)]) -> String {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("../deploy")
-        .join(name);
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../deploy").join(name);
     let mut text = std::fs::read_to_string(path).expect("it is in deploy/");
     for (from, to) in replaced {
         assert!(text.contains(from), "{name} has no {from}");
@@ -86,12 +82,7 @@ fn start_nginx(nginx: &Path, dir: &Path, nodes: &[SocketAddr]) -> Proxy {
     start_nginx_at(free_address().expect("a free port"), nginx, dir, nodes)
 }
 
-pub fn start_nginx_at(
-    address: SocketAddr,
-    nginx: &Path,
-    dir: &Path,
-    nodes: &[SocketAddr],
-) -> Proxy {
+pub fn start_nginx_at(address: SocketAddr, nginx: &Path, dir: &Path, nodes: &[SocketAddr]) -> Proxy {
     let site = configuration(
         "nginx/usher.conf",
         &[
@@ -125,10 +116,7 @@ fn run_nginx(nginx: &Path, dir: &Path, address: SocketAddr, site: &str) -> Proxy
     );
     std::fs::write(dir.join("nginx.conf"), main).expect("a file");
     let mut command = Command::new(nginx);
-    command
-        .arg("-p")
-        .arg(dir)
-        .args(["-c", "nginx.conf", "-e", "stderr"]);
+    command.arg("-p").arg(dir).args(["-c", "nginx.conf", "-e", "stderr"]);
     Proxy::start(&mut command, dir, address)
 }
 
@@ -139,10 +127,7 @@ fn start_caddy(caddy: &Path, dir: &Path, nodes: &[SocketAddr]) -> Proxy {
         "caddy/Caddyfile",
         &[
             ("\ntickets.example {", &format!("\nhttp://{address} {{")),
-            (
-                "n1.example:8080 n2.example:8080 n3.example:8080",
-                &nodes.join(" "),
-            ),
+            ("n1.example:8080 n2.example:8080 n3.example:8080", &nodes.join(" ")),
         ],
     );
     let file = dir.join("Caddyfile");
@@ -174,10 +159,7 @@ async fn open_stream(proxy: SocketAddr, client: &str, event: &str) -> (u16, BufR
     let mut stream = BufReader::new(stream);
     let mut line = String::new();
     stream.read_line(&mut line).expect("a response");
-    let status = line
-        .split(' ')
-        .nth(1)
-        .and_then(|status| status.parse().ok());
+    let status = line.split(' ').nth(1).and_then(|status| status.parse().ok());
     (status.unwrap_or_else(|| panic!("{line:?}")), stream)
 }
 
@@ -366,19 +348,13 @@ async fn upstream() -> (SocketAddr, JoinHandle<()>) {
         while let Ok((mut stream, _)) = listener.accept().await {
             let mut request = Vec::new();
             // Bodies are `{}` here. Closing before the whole request was read would reset the connection.
-            while !(request.ends_with(b"{}")
-                || request.starts_with(b"GET") && request.ends_with(b"\r\n\r\n"))
-            {
+            while !(request.ends_with(b"{}") || request.starts_with(b"GET") && request.ends_with(b"\r\n\r\n")) {
                 if stream.read_buf(&mut request).await.unwrap_or(0) == 0 {
                     break;
                 }
             }
             let answer = "HTTP/1.1 200 OK\r\ncontent-length: 0\r\nconnection: close\r\n\r\n";
-            let answer = if request.starts_with(b"GET /bad ") {
-                ""
-            } else {
-                answer
-            };
+            let answer = if request.starts_with(b"GET /bad ") { "" } else { answer };
             let _ = stream.write_all(answer.as_bytes()).await;
         }
     });

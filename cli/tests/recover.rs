@@ -72,28 +72,14 @@ async fn the_last_of_three_nodes_makes_a_new_cluster_from_its_data() {
 
     // Refused while the node runs, and while a majority survives.
     let file = |name: &str| dir.path().join(name).display().to_string();
-    let (config_1, data_2) = (
-        file("node-1.toml"),
-        cluster.nodes[1].dir.display().to_string(),
-    );
+    let (config_1, data_2) = (file("node-1.toml"), cluster.nodes[1].dir.display().to_string());
     let (code, text) = usher(&["recover", "--config", &config_1, "--dry-run"]).await;
-    assert!(
-        code == 1 && text.contains("in use by process"),
-        "{code} {text}"
-    );
+    assert!(code == 1 && text.contains("in use by process"), "{code} {text}");
     // Until all nodes have all entries, and know that they are committed.
     tokio::time::sleep(Duration::from_secs(2)).await;
     cluster.kill_nodes(&[1, 2]);
     cluster.kill_node(0);
-    let (code, text) = usher(&[
-        "recover",
-        "--config",
-        &config_1,
-        "--also",
-        &data_2,
-        "--dry-run",
-    ])
-    .await;
+    let (code, text) = usher(&["recover", "--config", &config_1, "--also", &data_2, "--dry-run"]).await;
     assert!(
         code == 1 && text.contains("are a majority of every group"),
         "{code} {text}"
@@ -102,23 +88,14 @@ async fn the_last_of_three_nodes_makes_a_new_cluster_from_its_data() {
 
     // A dry run changes nothing, and the cluster's id has to be typed.
     let (code, text) = usher(&["recover", "--config", &config_1, "--dry-run"]).await;
-    assert!(
-        code == 0 && text.contains("WHAT MAY BE LOST"),
-        "{code} {text}"
-    );
+    assert!(code == 0 && text.contains("WHAT MAY BE LOST"), "{code} {text}");
     let confirm = "--i-accept-that-answers-may-be-lost";
     let other = "0190b1a0-0000-7000-8000-00000000000f";
     let (code, text) = usher(&["recover", "--config", &config_1, confirm, other]).await;
-    assert!(
-        code == 2 && text.contains("Type it to confirm"),
-        "{code} {text}"
-    );
+    assert!(code == 2 && text.contains("Type it to confirm"), "{code} {text}");
     let data = cluster.nodes[0].dir.clone();
     let old_data = data.join("before-recovery");
-    assert!(
-        data.join("wal").exists() && !old_data.exists(),
-        "nothing was changed"
-    );
+    assert!(data.join("wal").exists() && !old_data.exists(), "nothing was changed");
 
     let text = std::fs::read_to_string(&config_1).expect("node 1's file");
     let mut old: toml::Table = text.parse().expect("TOML");
@@ -174,10 +151,7 @@ async fn the_last_of_three_nodes_makes_a_new_cluster_from_its_data() {
     let (_, status) = call(admin, &Request::get("/admin/status")).await;
     assert_ne!(status["cluster_id"], json!(cluster_id));
     for group in status["groups"].as_array().expect("groups") {
-        assert_eq!(
-            (&group["voters"], &group["leader"]),
-            (&json!([1]), &json!(1))
-        );
+        assert_eq!((&group["voters"], &group["leader"]), (&json!([1]), &json!(1)));
     }
     let start_time = Instant::now();
     let not_ready = loop {
@@ -189,10 +163,7 @@ async fn the_last_of_three_nodes_makes_a_new_cluster_from_its_data() {
         tokio::time::sleep(Duration::from_millis(100)).await;
     };
     let missing = not_ready["missing"].to_string();
-    assert!(
-        missing.contains("leader") || missing.contains("fresh"),
-        "{not_ready}"
-    );
+    assert!(missing.contains("leader") || missing.contains("fresh"), "{not_ready}");
     drop(old_node_3);
     drop(node);
     let mut code = 1;

@@ -36,9 +36,7 @@ impl Operator<'_> {
     fn start(&self, arguments: &str) -> Child {
         let mut usher = Command::new(USHER);
         usher.args(["rehearse", "--hurry", "--admin", &self.admin.to_string()]);
-        usher
-            .args(arguments.split(' '))
-            .env("TMPDIR", self.temporary);
+        usher.args(arguments.split(' ')).env("TMPDIR", self.temporary);
         usher.stdout(Stdio::piped()).stderr(Stdio::piped());
         usher.kill_on_drop(true).spawn().expect("it starts")
     }
@@ -62,17 +60,12 @@ impl Operator<'_> {
         let output = child.wait_with_output().await.expect("it ends");
         let text = String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8");
         assert_eq!(output.status.code(), Some(code), "{text}");
-        assert!(
-            texts.iter().all(|it| text.contains(it)),
-            "{texts:?}: {text}"
-        );
+        assert!(texts.iter().all(|it| text.contains(it)), "{texts:?}: {text}");
         let files = Vec::from_iter(self.temporary.read_dir().expect("a directory"));
         assert!(files.is_empty(), "{files:?}");
         let processes = std::fs::read_dir("/proc").expect("Linux").flatten();
-        let commands =
-            processes.filter_map(|it| std::fs::read_to_string(it.path().join("cmdline")).ok());
-        let mut commands =
-            commands.filter(|it| it.contains(self.temporary.to_str().expect("UTF-8")));
+        let commands = processes.filter_map(|it| std::fs::read_to_string(it.path().join("cmdline")).ok());
+        let mut commands = commands.filter(|it| it.contains(self.temporary.to_str().expect("UTF-8")));
         assert_eq!(commands.next(), None);
         text
     }
@@ -124,8 +117,7 @@ async fn a_rehearsal_sells_out_a_copy_and_only_reads_the_real_shop() {
     let mail = MailServer::start().await.expect("a port");
     let receiver = std::net::TcpListener::bind("127.0.0.1:0").expect("a port");
     let mut configs = stripe_configs(dir.path(), 1, &stripe);
-    let smtp =
-        json!({"smtp": format!("smtp://{}", mail.address), "from": "Shop <shop@example.org>"});
+    let smtp = json!({"smtp": format!("smtp://{}", mail.address), "from": "Shop <shop@example.org>"});
     configs[0].mail = serde_json::from_value(smtp).expect("settings");
     let webhooks = json!({"send": true, "allow": ["127.0.0.0/8"], "allow_http": true});
     configs[0].webhooks = serde_json::from_value(webhooks).expect("settings");
@@ -223,10 +215,7 @@ async fn a_rehearsal_sells_out_a_copy_and_only_reads_the_real_shop() {
     assert_eq!(open(copy, "/dev/mails", &cookies).await.0, 403);
     // Doors accept only codes that a key of their own shop has signed.
     let (status, _, keys) = open(copy, KEYS, &cookies).await;
-    assert!(
-        status == 200 && keys != open(http[0], KEYS, "").await.2,
-        "{keys}"
-    );
+    assert!(status == 200 && keys != open(http[0], KEYS, "").await.2, "{keys}");
     let pid = waiting.id().and_then(|id| Pid::from_raw(id.cast_signed()));
     kill_process(pid.expect("it runs"), Signal::INT).expect("a signal");
     operator.expect(waiting, 1, &["its copy is deleted"]).await;
@@ -241,22 +230,16 @@ async fn a_rehearsal_sells_out_a_copy_and_only_reads_the_real_shop() {
     receiver.set_nonblocking(true).expect("a socket");
     assert!(receiver.accept().is_err(), "the webhook was called");
 
-    let soon = create(&http, &night(600_000, &standing))
-        .await
-        .expect("an event");
+    let soon = create(&http, &night(600_000, &standing)).await.expect("an event");
     let (waiting, ..) = operator.start_waiting().await;
-    let mut buyer = Buyer::sign_in(&http, "ann", &soon.id)
-        .await
-        .expect("a token");
+    let mut buyer = Buyer::sign_in(&http, "ann", &soon.id).await.expect("a token");
     let join = format!("/api/v1/queue/join?event_id={}", soon.id);
     assert_eq!(buyer.post(&join, &json!({})).await.status, 200);
     operator
         .expect(waiting, 1, &["real buyers come first", "was stopped"])
         .await;
     let refused = operator.start("the-tour --people 5");
-    let text = operator
-        .expect(refused, 1, &["real buyers come first"])
-        .await;
+    let text = operator.expect(refused, 1, &["real buyers come first"]).await;
     assert!(!text.contains("The copy is ready"), "{text}");
 
     let path = format!("/api/v1/events/{}/sale", second.id);

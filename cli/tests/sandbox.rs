@@ -35,13 +35,7 @@ async fn start(webhooks: Vec<String>, ledger: Option<&std::path::Path>) -> Runni
 }
 
 impl Running {
-    async fn try_call(
-        &self,
-        method: &str,
-        path: &str,
-        key: &str,
-        body: &Value,
-    ) -> Result<(u16, Value), Error> {
+    async fn try_call(&self, method: &str, path: &str, key: &str, body: &Value) -> Result<(u16, Value), Error> {
         let headers = match key {
             "" => String::new(),
             key => format!("Idempotency-Key: {key}\r\n"),
@@ -71,10 +65,7 @@ impl Running {
     }
 
     async fn faults(&self, faults: Value) {
-        let (status, _) = self
-            .try_call("PUT", "/v1/faults", "", &faults)
-            .await
-            .unwrap();
+        let (status, _) = self.try_call("PUT", "/v1/faults", "", &faults).await.unwrap();
         assert_eq!(status, 200);
     }
 }
@@ -86,9 +77,7 @@ fn payment_request(order: &str, amount: u64) -> Value {
 #[tokio::test]
 async fn refunds_are_refused_after_a_chargeback_an_expiry_and_a_bounce() {
     let provider = start(vec![], None).await;
-    let (_, payment) = provider
-        .post("/v1/payments", "k", payment_request("o1", 500))
-        .await;
+    let (_, payment) = provider.post("/v1/payments", "k", payment_request("o1", 500)).await;
     let id = payment["id"].as_str().unwrap();
     // The action, its amount, its status, and afterwards the disputed amount and what is captured without refunds.
     let steps = [
@@ -106,9 +95,7 @@ async fn refunds_are_refused_after_a_chargeback_an_expiry_and_a_bounce() {
     ];
     for (number, (action, amount, status, disputed, captured)) in steps.into_iter().enumerate() {
         let (path, key) = (format!("/v1/payments/{id}/{action}"), format!("k{number}"));
-        let (answered, _) = provider
-            .post(&path, &key, json!({ "amount": amount }))
-            .await;
+        let (answered, _) = provider.post(&path, &key, json!({ "amount": amount })).await;
         let (_, books) = provider.get("/v1/ledger").await;
         let field = |name: &str| books["payments"][0][name].as_u64().unwrap();
         let left = field("captured_amount") - field("refunded_amount");
@@ -123,42 +110,24 @@ async fn refunds_are_refused_after_a_chargeback_an_expiry_and_a_bounce() {
 #[tokio::test]
 async fn a_repeated_request_gets_the_stored_response() {
     let provider = start(vec![], None).await;
-    let (status, first) = provider
-        .post("/v1/payments", "k1", payment_request("o1", 500))
-        .await;
+    let (status, first) = provider.post("/v1/payments", "k1", payment_request("o1", 500)).await;
     assert_eq!((status, &first["status"]), (200, &json!("authorized")));
     assert_eq!(
-        provider
-            .post("/v1/payments", "k1", payment_request("o1", 500))
-            .await,
+        provider.post("/v1/payments", "k1", payment_request("o1", 500)).await,
         (200, first.clone())
     );
-    let (status, other) = provider
-        .post("/v1/payments", "k1", payment_request("o1", 501))
-        .await;
+    let (status, other) = provider.post("/v1/payments", "k1", payment_request("o1", 501)).await;
     assert_eq!((status, &other["error"]), (400, &json!("key_reused")));
-    assert_eq!(
-        provider
-            .post("/v1/payments", "", payment_request("o1", 1))
-            .await
-            .0,
-        400
-    );
+    assert_eq!(provider.post("/v1/payments", "", payment_request("o1", 1)).await.0, 400);
 
     let capture = format!("/v1/payments/{}/capture", first["id"].as_str().unwrap());
     let (status, captured) = provider.post(&capture, "k2", Value::Null).await;
     assert_eq!((status, &captured["status"]), (200, &json!("captured")));
-    assert_eq!(
-        provider.post(&capture, "k2", Value::Null).await,
-        (200, captured)
-    );
+    assert_eq!(provider.post(&capture, "k2", Value::Null).await, (200, captured));
     assert_eq!(provider.post(&capture, "k3", Value::Null).await.0, 409);
     let cancel = capture.replace("capture", "cancel");
     let (status, refused) = provider.post(&cancel, "k4", Value::Null).await;
-    assert_eq!(
-        (status, &refused["error"]),
-        (409, &json!("not_cancellable"))
-    );
+    assert_eq!((status, &refused["error"]), (409, &json!("not_cancellable")));
 
     let (_, ledger) = provider.get("/v1/ledger").await;
     assert_eq!(ledger["payments"].as_array().unwrap().len(), 1);
@@ -193,9 +162,7 @@ async fn a_second_request_and_a_lookup_are_refused_while_the_first_one_is_in_pro
     let slow = provider.post("/v1/payments", "k", payment_request("o", 5));
     let meanwhile = async {
         tokio::time::sleep(Duration::from_millis(100)).await;
-        let second = provider
-            .post("/v1/payments", "k", payment_request("o", 5))
-            .await;
+        let second = provider.post("/v1/payments", "k", payment_request("o", 5)).await;
         assert_eq!((second.0, &second.1["error"]), (409, &json!("key_in_use")));
         assert_eq!(provider.get("/v1/payments?key=k").await.0, 409);
     };
@@ -211,16 +178,11 @@ async fn a_response_can_be_lost_after_the_money_was_reserved_and_a_stored_error_
     let lost = provider
         .try_call("POST", "/v1/payments", "k1", &payment_request("o", 5))
         .await;
-    assert!(
-        matches!(lost, Err(Error::Closed | Error::Broken { .. })),
-        "{lost:?}"
-    );
+    assert!(matches!(lost, Err(Error::Closed | Error::Broken { .. })), "{lost:?}");
     provider
         .faults(json!({"lost_answer_percent": 0, "error_percent": 100}))
         .await;
-    let (status, repeated) = provider
-        .post("/v1/payments", "k1", payment_request("o", 5))
-        .await;
+    let (status, repeated) = provider.post("/v1/payments", "k1", payment_request("o", 5)).await;
     assert_eq!((status, &repeated["status"]), (200, &json!("authorized")));
 
     let capture = format!("/v1/payments/{}/capture", repeated["id"].as_str().unwrap());
@@ -240,22 +202,12 @@ async fn a_request_is_completed_although_the_client_disconnects() {
     let provider = start(vec![], None).await;
     provider.faults(json!({"delay_ms": 200})).await;
     let body = payment_request("o", 5).to_string();
-    let request =
-        Request::post("/v1/payments", body.as_bytes()).with_headers("Idempotency-Key: k\r\n");
+    let request = Request::post("/v1/payments", body.as_bytes()).with_headers("Idempotency-Key: k\r\n");
     let mut connection = Connection::new(provider.address);
-    connection
-        .call(&request, Duration::from_millis(50))
-        .await
-        .unwrap_err();
+    connection.call(&request, Duration::from_millis(50)).await.unwrap_err();
     drop(connection);
     tokio::time::sleep(Duration::from_millis(400)).await;
-    assert_eq!(
-        provider
-            .post("/v1/payments", "k", payment_request("o", 5))
-            .await
-            .0,
-        200
-    );
+    assert_eq!(provider.post("/v1/payments", "k", payment_request("o", 5)).await.0, 200);
     provider.task.abort();
 }
 
@@ -264,12 +216,8 @@ async fn stored_payments_survive_a_restart_and_an_incomplete_last_line() {
     let directory = tempfile::tempdir().unwrap();
     let path = directory.path().join("ledger.jsonl");
     let provider = start(vec![], Some(&path)).await;
-    let answer = provider
-        .post("/v1/payments", "k1", payment_request("o1", 5))
-        .await;
-    provider
-        .post("/v1/payments", "k2", payment_request("o2", 6))
-        .await;
+    let answer = provider.post("/v1/payments", "k1", payment_request("o1", 5)).await;
+    provider.post("/v1/payments", "k2", payment_request("o2", 6)).await;
     let (_, before) = provider.get("/v1/ledger").await;
     provider.task.abort();
     let mut text = std::fs::read_to_string(&path).unwrap();
@@ -279,14 +227,10 @@ async fn stored_payments_survive_a_restart_and_an_incomplete_last_line() {
     let provider = start(vec![], Some(&path)).await;
     assert_eq!(provider.get("/v1/ledger").await.1, before);
     assert_eq!(
-        provider
-            .post("/v1/payments", "k1", payment_request("o1", 5))
-            .await,
+        provider.post("/v1/payments", "k1", payment_request("o1", 5)).await,
         answer
     );
-    provider
-        .post("/v1/payments", "k3", payment_request("o3", 7))
-        .await;
+    provider.post("/v1/payments", "k3", payment_request("o3", 7)).await;
     provider.task.abort();
 
     let text = std::fs::read_to_string(&path).unwrap();
@@ -307,9 +251,7 @@ async fn stored_payments_survive_a_restart_and_an_incomplete_last_line() {
 
 /// A webhook receiver that answers with these statuses in turn, then always with the last one. The channel
 /// has the requests.
-async fn webhook_receiver(
-    statuses: &'static [u16],
-) -> (SocketAddr, tokio::sync::mpsc::UnboundedReceiver<String>) {
+async fn webhook_receiver(statuses: &'static [u16]) -> (SocketAddr, tokio::sync::mpsc::UnboundedReceiver<String>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
     let (tx, rx) = tokio::sync::mpsc::unbounded_channel();
@@ -321,8 +263,7 @@ async fn webhook_receiver(
             let text = String::from_utf8_lossy(&bytes[..size]).into_owned();
             let status = statuses[count.min(statuses.len() - 1)];
             count += 1;
-            let answer =
-                format!("HTTP/1.1 {status} x\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
+            let answer = format!("HTTP/1.1 {status} x\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
             let _ = stream.write_all(answer.as_bytes()).await;
             let _ = tx.send(text);
         }
@@ -334,44 +275,25 @@ async fn webhook_receiver(
 async fn webhooks_are_signed_repeated_until_accepted_and_duplicated_on_request() {
     use hmac::{Hmac, KeyInit, Mac};
     let (address, mut rx) = webhook_receiver(&[503, 200]).await;
-    let provider = start(
-        vec![format!("http://{address}/webhooks/payments/sandbox")],
-        None,
-    )
-    .await;
-    provider
-        .faults(json!({"duplicate_webhook_percent": 100}))
-        .await;
-    let body =
-        json!({"order": "o1", "amount": 5, "currency": "EUR", "method": "pm_ok", "attempt": 2});
+    let provider = start(vec![format!("http://{address}/webhooks/payments/sandbox")], None).await;
+    provider.faults(json!({"duplicate_webhook_percent": 100})).await;
+    let body = json!({"order": "o1", "amount": 5, "currency": "EUR", "method": "pm_ok", "attempt": 2});
     provider.post("/v1/payments", "k1", body).await;
 
     let start = Instant::now();
     let mut ids = Vec::new();
     for _ in 0..3 {
-        let text = tokio::time::timeout(TIMEOUT, rx.recv())
-            .await
-            .unwrap()
-            .unwrap();
+        let text = tokio::time::timeout(TIMEOUT, rx.recv()).await.unwrap().unwrap();
         let (head, body) = text.split_once("\r\n\r\n").unwrap();
-        let line = head
-            .lines()
-            .find(|line| line.starts_with("Usher-Signature"))
-            .unwrap();
+        let line = head.lines().find(|line| line.starts_with("Usher-Signature")).unwrap();
         let (time, tag) = line.split_once("t=").unwrap().1.split_once(",v1=").unwrap();
         let mut mac = Hmac::<sha2::Sha256>::new_from_slice(b"whsec_test").unwrap();
         mac.update(format!("{time}.{body}").as_bytes());
         assert_eq!(tag, catalogue::text::hex(&mac.finalize().into_bytes()));
         let body: Value = serde_json::from_str(body).unwrap();
         assert_eq!(body["type"], "authorized");
-        assert_eq!(
-            (&body["order"], &body["attempt"]),
-            (&json!("o1"), &json!(2))
-        );
-        assert_eq!(
-            (&body["step"], &body["key"]),
-            (&json!("authorize"), &json!("k1"))
-        );
+        assert_eq!((&body["order"], &body["attempt"]), (&json!("o1"), &json!(2)));
+        assert_eq!((&body["step"], &body["key"]), (&json!("authorize"), &json!("k1")));
         ids.push(body["id"].clone());
     }
     assert!(start.elapsed() < TIMEOUT);

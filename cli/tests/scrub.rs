@@ -45,9 +45,6 @@ async fn an_operator_starts_a_scrub_and_is_told_what_was_repaired() {
     std::fs::remove_file(dir.join("admitted")).unwrap();
     std::fs::create_dir(dir.join("admitted")).unwrap();
     let (code, report) = usher(&["cluster", "scrub", "--admin", &admin.to_string()]).await;
-    assert!(
-        code == 1 && report.contains("NOT REPAIRED: admitted"),
-        "{report}"
-    );
+    assert!(code == 1 && report.contains("NOT REPAIRED: admitted"), "{report}");
     cluster.stop().await;
 }

@@ -58,16 +58,9 @@ impl TestNode {
         payments.insert("webhook_secret".to_owned(), WEBHOOK_SECRET.into());
         std::fs::write(&config, toml::to_string(&file).unwrap()).unwrap();
         cluster.start_node(0).unwrap();
-        cluster
-            .await_probe(0, "/livez", "alive", TIMEOUT)
-            .await
-            .unwrap();
+        cluster.await_probe(0, "/livez", "alive", TIMEOUT).await.unwrap();
         let config = config.display().to_string();
-        let mut node = Self {
-            root,
-            cluster,
-            config,
-        };
+        let mut node = Self { root, cluster, config };
         succeed(&["init", "--admin", &node.admin()]).await;
         node.cluster.await_all_ready(TIMEOUT).await.unwrap();
         node
@@ -84,16 +77,7 @@ impl TestNode {
     /// Creates an API key. Returns the output of `usher key create --json`.
     async fn create_key(&self, role: &str, name: &str) -> Value {
         let to = self.admin();
-        let args = [
-            "key",
-            "create",
-            "--role",
-            role,
-            "--name",
-            name,
-            "--expires",
-            "30d",
-        ];
+        let args = ["key", "create", "--role", role, "--name", name, "--expires", "30d"];
         let args = [&args[..], &["--json", "--admin", &to]].concat();
         serde_json::from_str(&succeed(&args).await).unwrap()
     }
@@ -125,9 +109,7 @@ async fn every_route_of_the_admin_listener_requires_the_role_in_the_route_table(
     let table = server::admin::table();
     assert!(table.len() >= 20, "{}", table.len());
     for (method, path, least) in &table {
-        let path = path
-            .replace("{node}", "99")
-            .replace("{id}", "0000000000000000");
+        let path = path.replace("{node}", "99").replace("{id}", "0000000000000000");
         // Without the parameter the response does not end.
         let path = match path.as_str() {
             "/admin/live" => "/admin/live?pictures=0".to_owned(),
@@ -156,11 +138,7 @@ async fn every_route_of_the_admin_listener_requires_the_role_in_the_route_table(
         };
         let answer = pool.call(&request, TIMEOUT).await.unwrap();
         // Status 429 after too many invalid keys in a second.
-        assert!(
-            matches!(answer.status, 401 | 429),
-            "{path}: {}",
-            answer.status
-        );
+        assert!(matches!(answer.status, 401 | 429), "{path}: {}", answer.status);
         for headers in ["", wrong_token.as_str()] {
             let answer = pool.call(&Request { headers, ..request }, TIMEOUT).await;
             let is_refused = answer.unwrap().status == 401;
@@ -170,10 +148,7 @@ async fn every_route_of_the_admin_listener_requires_the_role_in_the_route_table(
     let metrics = pool.call(&Request::get("/metrics"), TIMEOUT).await;
     assert_eq!(metrics.unwrap().status, 200);
 
-    let (file, admin) = (
-        node.process().dir.join("operator-token"),
-        node.process().admin,
-    );
+    let (file, admin) = (node.process().dir.join("operator-token"), node.process().admin);
     assert_eq!(file.metadata().unwrap().mode() & 0o777, 0o600);
     assert!(token::read(&file, admin).is_ok());
     let of_other_listener = token::read(&file, node.process().http);
@@ -191,11 +166,7 @@ async fn logs_and_output_for_operators_have_no_secrets() {
         succeed(&["config", "print", &config]).await,
         succeed(&["config", "check", &config]).await,
     ];
-    assert!(
-        outputs[0].contains("secret = \"<redacted>\""),
-        "{}",
-        outputs[0]
-    );
+    assert!(outputs[0].contains("secret = \"<redacted>\""), "{}", outputs[0]);
 
     let organizer = node.create_key("organizer", "Box office").await;
     let reader = node.create_key("read-only", "Dashboard").await;
@@ -230,10 +201,7 @@ async fn logs_and_output_for_operators_have_no_secrets() {
     succeed(&["key", "revoke", &id, "--admin", &to]).await;
     assert_eq!(create_event(&text_of(&organizer)).await, 401);
     let list = succeed(&["key", "list", "--admin", &to]).await;
-    assert!(
-        list.contains("revoked") && list.contains("Dashboard"),
-        "{list}"
-    );
+    assert!(list.contains("revoked") && list.contains("Dashboard"), "{list}");
 
     let log = succeed(&["audit-log", "--json", "--since", "1h", "--admin", &to]).await;
     let lines = log.lines().map(|line| serde_json::from_str(line).unwrap());
@@ -260,9 +228,7 @@ async fn logs_and_output_for_operators_have_no_secrets() {
     assert!(table.contains("by key Box office (organizer)"), "{table}");
 
     // The name stays taken, and only a declared successor gets its events.
-    let create = async |more: &[&str]| {
-        usher(&[&["key", "create", "--json", "--admin", &to][..], more].concat()).await
-    };
+    let create = async |more: &[&str]| usher(&[&["key", "create", "--json", "--admin", &to][..], more].concat()).await;
     for role in ["organizer", "operator"] {
         let (code, text) = create(&["--role", role, "--name", "Box office"]).await;
         let remedy = format!("--replaces {id}");
@@ -292,24 +258,15 @@ async fn logs_and_output_for_operators_have_no_secrets() {
         outputs.push(String::from_utf8_lossy(&std::fs::read(log).unwrap()).into_owned());
     }
     let secret = |key: &Value| text_of(key).rsplit('_').next().unwrap().to_owned();
-    for secret in [
-        SECRET,
-        WEBHOOK_SECRET,
-        &secret(&organizer),
-        &secret(&reader),
-    ] {
-        assert!(
-            !outputs.iter().any(|text| text.contains(secret)),
-            "{secret} was found"
-        );
+    for secret in [SECRET, WEBHOOK_SECRET, &secret(&organizer), &secret(&reader)] {
+        assert!(!outputs.iter().any(|text| text.contains(secret)), "{secret} was found");
     }
 }
 
 /// Rotates an organizer's key that lasts 30 days, and then revokes the last key of its house.
 async fn rotate_and_revoke(node: &TestNode, old: &Value, event: &str) {
     let to = node.admin();
-    let key =
-        async |words: &[&str]| succeed(&[&["key"][..], words, &["--admin", &to]].concat()).await;
+    let key = async |words: &[&str]| succeed(&[&["key"][..], words, &["--admin", &to]].concat()).await;
     let create = async |words: &[&str]| {
         let created = key(&[&["create", "--json"][..], words].concat()).await;
         let created: Value = serde_json::from_str(&created).unwrap();
@@ -376,10 +333,7 @@ async fn rotate_and_revoke(node: &TestNode, old: &Value, event: &str) {
     assert_eq!(listed(&earlier).await.state, "good");
 
     let said = key(&["revoke", &new.id]).await;
-    assert!(
-        said.contains(&format!("ended: scanner {earlier}")),
-        "{said}"
-    );
+    assert!(said.contains(&format!("ended: scanner {earlier}")), "{said}");
     assert_eq!(listed(&earlier).await.state, "revoked");
 }
 
@@ -400,11 +354,7 @@ async fn addresses_names_codes_and_tokens_are_in_no_log_metric_or_file() {
             body: body.as_bytes(),
         };
         let answer = api.call(&request, TIMEOUT).await.unwrap();
-        assert!(
-            answer.status < 300,
-            "{path}: {}",
-            String::from_utf8_lossy(&answer.body)
-        );
+        assert!(answer.status < 300, "{path}: {}", String::from_utf8_lossy(&answer.body));
         answer.json::<Value>().unwrap_or_default()
     };
     let requested = send("POST", "/api/v1/signin/codes", "", json!({"email": EMAIL})).await;
@@ -421,18 +371,13 @@ async fn addresses_names_codes_and_tokens_are_in_no_log_metric_or_file() {
 
     let bundle = node.root.path().join("bundle.tar.gz").display().to_string();
     let mut outputs = vec![
-        succeed(&["audit-log", "--json", "--admin", &to])
-            .await
-            .into_bytes(),
+        succeed(&["audit-log", "--json", "--admin", &to]).await.into_bytes(),
         succeed(&["debug", "bundle", "--admin", &to, "--out", &bundle])
             .await
             .into_bytes(),
     ];
     let metrics = Pool::new(node.process().admin, 1);
-    let metrics = metrics
-        .call(&Request::get("/metrics"), TIMEOUT)
-        .await
-        .unwrap();
+    let metrics = metrics.call(&Request::get("/metrics"), TIMEOUT).await.unwrap();
     outputs.push(metrics.body);
     node.cluster.kill_node(0);
     let mut paths = Vec::new();

@@ -72,9 +72,7 @@ async fn mail_check_names_each_step_and_what_to_do() {
     }
     let (code, said) = check(&url, sender).await;
     assert_eq!(code, 0, "{said}");
-    let steps = said
-        .lines()
-        .map(|line| line.split(' ').next().unwrap_or_default());
+    let steps = said.lines().map(|line| line.split(' ').next().unwrap_or_default());
     let steps: Vec<&str> = steps.collect();
     assert_eq!(
         steps,
@@ -91,13 +89,8 @@ async fn mail_check_names_each_step_and_what_to_do() {
     );
     assert!(said.contains("\ndmarc       not checked: "), "{said}");
     let delivery = said.lines().find(|line| line.starts_with("mail "));
-    assert!(
-        delivery.is_some_and(|line| !line.contains("To do")),
-        "{said}"
-    );
-    let delivered = std::fs::read_dir(mails.join("new"))
-        .expect("a mailbox")
-        .count();
+    assert!(delivery.is_some_and(|line| !line.contains("To do")), "{said}");
+    let delivered = std::fs::read_dir(mails.join("new")).expect("a mailbox").count();
     assert_eq!(delivered, 1);
 
     for (smtp, from, expected) in [
@@ -109,11 +102,7 @@ async fn mail_check_names_each_step_and_what_to_do() {
             "login       FAILED: ",
         ),
         (&format!("smtps://{server}"), sender, "encryption  FAILED: "),
-        (
-            &format!("smtp://{server}?tls=required"),
-            sender,
-            "encryption  FAILED: ",
-        ),
+        (&format!("smtp://{server}?tls=required"), sender, "encryption  FAILED: "),
     ] {
         let (code, said) = check(smtp, from).await;
         assert_eq!(code, 1, "{smtp} {from}");
@@ -154,17 +143,9 @@ async fn files_for_wallets_that_do_not_fit_together_are_named() {
     let (code, said) = check("pass.key", None).await;
     assert_eq!(code, 0, "{said}");
     for (key, google, expected) in [
-        (
-            "wwdr.key",
-            None,
-            "apple_wallet.key: the key does not belong to",
-        ),
+        ("wwdr.key", None, "apple_wallet.key: the key does not belong to"),
         ("no.key", None, "apple_wallet.key: "),
-        (
-            "pass.key",
-            Some("account.json"),
-            "google_wallet.key_file: this is not",
-        ),
+        ("pass.key", Some("account.json"), "google_wallet.key_file: this is not"),
     ] {
         let (code, said) = check(key, google).await;
         assert_ne!(code, 0, "{said}");
@@ -214,9 +195,8 @@ fn program_without_authorities(dir: &Path) -> PathBuf {
     let nothing = dir.join("nothing");
     std::fs::create_dir(&nothing).expect("a directory");
     let nothing = path(&nothing);
-    let text = format!(
-        "#!/bin/sh\nexport SSL_CERT_FILE={nothing}/ca.pem SSL_CERT_DIR={nothing}\nexec {USHER} \"$@\"\n"
-    );
+    let text =
+        format!("#!/bin/sh\nexport SSL_CERT_FILE={nothing}/ca.pem SSL_CERT_DIR={nothing}\nexec {USHER} \"$@\"\n");
     std::fs::write(&script, text).expect("a script");
     let mode = std::fs::Permissions::from_mode(0o755);
     std::fs::set_permissions(&script, mode).expect("executable");
@@ -241,10 +221,7 @@ async fn a_new_node_says_that_certificates_of_authorities_are_missing() {
         eprintln!("$ usher {}\n{text}", command.join(" "));
         (output.status.code(), text)
     };
-    let (check, start) = (
-        ["config", "check", path(&config)],
-        ["start", "--config", path(&config)],
-    );
+    let (check, start) = (["config", "check", path(&config)], ["start", "--config", path(&config)]);
     // Draws need the servers of the beacon.
     let secret = format!("secret={}", "01".repeat(32));
     let beacon = "beacon_urls=[\"https://beacon.invalid\"]";
@@ -252,10 +229,7 @@ async fn a_new_node_says_that_certificates_of_authorities_are_missing() {
     for command in [&check, &start] {
         let (code, said) = run(command, &production);
         assert_eq!(code, Some(2), "{said}");
-        assert!(
-            said.contains("Install the package ca-certificates"),
-            "{said}"
-        );
+        assert!(said.contains("Install the package ca-certificates"), "{said}");
         assert!(said.contains("beacon_urls"), "{said}");
     }
     assert!(!cluster.nodes[0].dir.join("identity").exists());
@@ -271,34 +245,20 @@ async fn a_new_node_says_that_certificates_of_authorities_are_missing() {
     cluster.kill_node(0);
 
     // A node with data starts, and says what fails. No mail is due, so the server is not called.
-    let mail = [
-        "mail.smtp=smtps://mail.invalid",
-        "mail.from=tickets@example.org",
-    ];
+    let mail = ["mail.smtp=smtps://mail.invalid", "mail.from=tickets@example.org"];
     let (code, said) = run(&check, &mail);
     assert_eq!(code, Some(0));
-    assert!(
-        said.contains("warning: ") && said.contains("mail.smtp"),
-        "{said}"
-    );
-    let settings = mail
-        .iter()
-        .flat_map(|one| ["--set".to_owned(), (*one).to_owned()]);
+    assert!(said.contains("warning: ") && said.contains("mail.smtp"), "{said}");
+    let settings = mail.iter().flat_map(|one| ["--set".to_owned(), (*one).to_owned()]);
     let settings: Vec<String> = settings.collect();
     cluster.nodes[0].program = Some(program);
     cluster.start_node_with(0, &settings).expect("a node");
-    cluster
-        .await_all_ready(Duration::from_secs(60))
-        .await
-        .expect("ready");
+    cluster.await_all_ready(Duration::from_secs(60)).await.expect("ready");
     let mut connection = Connection::new(cluster.nodes[0].admin);
     let metrics = connection
         .call(&Request::get("/metrics"), Duration::from_secs(20))
         .await;
     let metrics = String::from_utf8_lossy(metrics.expect("an answer").body).into_owned();
-    assert!(
-        metrics.contains("usher_authorities_missing 1\n"),
-        "{metrics}"
-    );
+    assert!(metrics.contains("usher_authorities_missing 1\n"), "{metrics}");
     cluster.stop().await;
 }

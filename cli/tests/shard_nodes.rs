@@ -91,12 +91,7 @@ async fn a_selling_cluster_gets_shard_nodes_and_shards_and_is_verified_and_resto
     events.extend([create_event(&cluster).await, create_event(&cluster).await]);
     buy_for_each(&cluster, &events).await;
     for shard in fetch::replica(cluster.nodes[0].admin).await.unwrap().groups {
-        assert_eq!(
-            shard.sections.len(),
-            1,
-            "one event in shard {}",
-            shard.shard
-        );
+        assert_eq!(shard.sections.len(), 1, "one event in shard {}", shard.shard);
     }
 
     // Three replicas of four shards on four nodes.
@@ -132,15 +127,9 @@ async fn a_selling_cluster_gets_shard_nodes_and_shards_and_is_verified_and_resto
         assert!(status.lines().any(|it| it.starts_with(name)), "{status}");
     }
     let top = succeed(&["top", "--once", "--admin", &listed]).await;
-    assert!(
-        top.contains("-  front") && top.contains("4  shard"),
-        "{top}"
-    );
+    assert!(top.contains("-  front") && top.contains("4  shard"), "{top}");
     let checked = succeed(&["cluster", "check", "--admin", &core]).await;
-    assert!(
-        checked.contains("group 4: 6 replicas are equal"),
-        "{checked}"
-    );
+    assert!(checked.contains("group 4: 6 replicas are equal"), "{checked}");
     let provider = cluster.provider.address.to_string();
     let mut verify = vec!["verify", "--provider", &provider];
     verify.extend(all.iter().map(String::as_str));

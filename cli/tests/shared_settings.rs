@@ -14,9 +14,7 @@ async fn await_differences(cluster: &TestCluster, expected: &[&str]) {
         eventually(async || {
             let count = metrics(admin).await.sum("usher_settings_differences", &[]);
             let is_expected = count as usize == expected.len();
-            is_expected
-                .then_some(())
-                .ok_or(format!("{count} differences"))
+            is_expected.then_some(()).ok_or(format!("{count} differences"))
         })
         .await;
     }
@@ -61,8 +59,7 @@ async fn an_account_is_used_once_all_nodes_have_it_and_differences_are_named() {
     configs[..2].iter_mut().for_each(change);
     let cluster = TestCluster::start(configs.clone()).await;
     cluster.await_ready().await;
-    let account =
-        "the payment account `opera` differs between the settings of nodes 1, 2 and node 3";
+    let account = "the payment account `opera` differs between the settings of nodes 1, 2 and node 3";
     // The default account loses the houses that the new one takes.
     let former = account.replace("`opera`", "`default`");
     await_differences(&cluster, &[account, &former, shop_name]).await;

@@ -69,9 +69,7 @@ impl ThreeNodes {
         let request = Request::get("/admin/status");
         let (_, status) = call(self.cluster.admin_addresses()[1], &request).await;
         let groups = status["groups"].as_array().expect("groups").iter();
-        groups
-            .map(|group| group["leader"].as_u64().unwrap_or(0))
-            .collect()
+        groups.map(|group| group["leader"].as_u64().unwrap_or(0)).collect()
     }
 
     async fn await_leaders(&self, timeout: Duration, expected: impl Fn(&[u64]) -> bool) {
@@ -131,10 +129,7 @@ async fn a_stopping_node_transfers_its_leaderships_and_does_not_wait_for_open_co
     stream.read_exact(&mut begin).expect("an answer");
     assert_eq!(&begin, b"HTTP/1.1 200");
     let mut idle = Connection::new(api);
-    let livez = idle
-        .call(&Request::get("/livez"), TIMEOUT)
-        .await
-        .expect("an answer");
+    let livez = idle.call(&Request::get("/livez"), TIMEOUT).await.expect("an answer");
     assert_eq!(livez.status, 200);
 
     let exit = stop(&mut first).await;
@@ -170,7 +165,5 @@ async fn a_restarted_node_becomes_leader_of_its_group_again() {
     let leaders = nodes.leaders().await;
     assert!(!leaders.contains(&1), "{leaders:?}");
     let _first = nodes.start_first();
-    nodes
-        .await_leaders(Duration::from_secs(40), |now| now == before)
-        .await;
+    nodes.await_leaders(Duration::from_secs(40), |now| now == before).await;
 }

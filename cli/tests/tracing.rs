@@ -76,18 +76,12 @@ async fn a_traced_request_has_spans_of_the_receiving_node_and_of_the_leader() {
         .await
         .expect("an event");
     let all_apis = ClusterClient::new(&cluster.http_addresses(), 1);
-    let token = open_event::token(&all_apis, "ann", "buyer")
-        .await
-        .expect("a token");
+    let token = open_event::token(&all_apis, "ann", "buyer").await.expect("a token");
     for (number, api) in cluster.http_addresses().into_iter().enumerate() {
         let body = json!({ "event_id": opened.id, "best_available": { "count": 1 } }).to_string();
         let trace = format!("{:032x}", number + 1);
-        let headers = format!(
-            "{}traceparent: 00-{trace}-{PARENT_SPAN}-01\r\n",
-            bearer(&token)
-        );
-        let request =
-            Request::post("/api/v1/seats/reserve", body.as_bytes()).with_headers(&headers);
+        let headers = format!("{}traceparent: 00-{trace}-{PARENT_SPAN}-01\r\n", bearer(&token));
+        let request = Request::post("/api/v1/seats/reserve", body.as_bytes()).with_headers(&headers);
         let start = Instant::now();
         loop {
             let (status, body) = call(api, &request).await;
@@ -105,8 +99,7 @@ async fn a_traced_request_has_spans_of_the_receiving_node_and_of_the_leader() {
         let find_spans = |spans: &[Span]| {
             let of_trace = spans.iter().filter(|(_, span)| span["traceId"] == trace);
             let of_trace: Vec<Span> = of_trace.cloned().collect();
-            let granted =
-                json!({ "key": "http.response.status_code", "value": { "intValue": "201" } });
+            let granted = json!({ "key": "http.response.status_code", "value": { "intValue": "201" } });
             let request = of_trace.iter().find(|(_, span)| {
                 let attributes = span["attributes"].as_array().expect("a list");
                 attributes.contains(&granted)
@@ -122,11 +115,7 @@ async fn a_traced_request_has_spans_of_the_receiving_node_and_of_the_leader() {
             if let Some(found) = found {
                 break found;
             }
-            assert!(
-                start.elapsed() < TIMEOUT,
-                "{trace}: {:?}",
-                spans.lock().unwrap()
-            );
+            assert!(start.elapsed() < TIMEOUT, "{trace}: {:?}", spans.lock().unwrap());
             tokio::time::sleep(Duration::from_millis(100)).await;
         };
         assert_eq!(request.0, format!("\"node-{number}\""));
@@ -135,9 +124,5 @@ async fn a_traced_request_has_spans_of_the_receiving_node_and_of_the_leader() {
         assert_eq!(commit.1["name"], "commit");
         leaders.insert(commit.0);
     }
-    assert_eq!(
-        leaders.len(),
-        1,
-        "one leader committed all of them: {leaders:?}"
-    );
+    assert_eq!(leaders.len(), 1, "one leader committed all of them: {leaders:?}");
 }

@@ -38,10 +38,7 @@ async fn node_that_reports(broken: Value) -> SocketAddr {
 async fn a_violated_invariant_that_a_node_reports_fails_the_verification() {
     let broken = node_that_reports(json!("every deadline is in the due index: order 7")).await;
     let (code, text) = usher(&["verify", &broken.to_string()]).await;
-    assert!(
-        text.contains("every deadline is in the due index"),
-        "{text}"
-    );
+    assert!(text.contains("every deadline is in the due index"), "{text}");
     assert_eq!(code, 1, "{text}");
 
     let sound = node_that_reports(Value::Null).await;
@@ -107,8 +104,7 @@ async fn a_sale_is_verified_while_it_runs_and_from_damaged_logs_afterwards() {
 
     zero_end_of_log(&dirs[0]);
     let damaged = offline::verify(&dirs[..1], None).await.unwrap();
-    let last =
-        |report: &offline::Report| report.nodes[0].logs.iter().map(|log| log.last).sum::<u64>();
+    let last = |report: &offline::Report| report.nodes[0].logs.iter().map(|log| log.last).sum::<u64>();
     assert!(last(&damaged) < last(&all), "{:#?}", damaged.lines());
     assert!(damaged.verdicts.orders_paid < all.verdicts.orders_paid);
     for promise in [Promise::P3, Promise::P4] {
@@ -117,10 +113,7 @@ async fn a_sale_is_verified_while_it_runs_and_from_damaged_logs_afterwards() {
 
     let (dir, url) = (dirs[0].to_str().unwrap(), provider.address.to_string());
     let (code, text) = usher(&["verify", dir, "--provider", &url]).await;
-    assert!(
-        code == 1 && text.contains("was charged and is not paid"),
-        "{text}"
-    );
+    assert!(code == 1 && text.contains("was charged and is not paid"), "{text}");
 
     let with_another = offline::verify(&dirs[..2], Some(&payments)).await.unwrap();
     let text = with_another.lines().join("\n");

@@ -17,8 +17,7 @@ async fn signed_in_people_join_poll_reserve_and_pay() {
 
 /// Runs `usher bench on-sale` in the theatre, with one core node and a front. A debug build is too slow for a large photograph.
 async fn on_sale(options: &str) -> Value {
-    let command =
-        format!("bench on-sale --hall theatre --nodes 1 --picture-width 48 --json {options}");
+    let command = format!("bench on-sale --hall theatre --nodes 1 --picture-width 48 --json {options}");
     let printed = succeed(&command.split(' ').collect::<Vec<_>>()).await;
     serde_json::from_str(&printed).unwrap()
 }

@@ -20,9 +20,7 @@ pub struct Router {
 impl Router {
     /// `None` if `shards` is 0 or above [`SHARDS_MAX`].
     pub fn new(shards: u16) -> Option<Self> {
-        (1..=SHARDS_MAX)
-            .contains(&shards)
-            .then_some(Self { shards })
+        (1..=SHARDS_MAX).contains(&shards).then_some(Self { shards })
     }
 
     pub fn shards(self) -> impl Iterator<Item = ShardId> {
@@ -55,19 +53,13 @@ pub fn own_shards(plan: &EventPlan) -> BTreeSet<ShardId> {
 /// tour. One shard decides about all cards, so that their claims share few commands (ADR 0106).
 pub fn registrar(plan: &EventPlan, claimant: Claimant) -> ShardId {
     let number = match claimant {
-        Claimant::Person(buyer) => hash_number(
-            b"home",
-            &[plan.tour_id().0.to_be_bytes(), buyer.0.to_be_bytes()],
-        ),
+        Claimant::Person(buyer) => hash_number(b"home", &[plan.tour_id().0.to_be_bytes(), buyer.0.to_be_bytes()]),
         Claimant::Card(_) => 0,
     };
     let chosen = |count: usize| number.checked_rem(count as u64).unwrap_or(0) as usize;
     let shard = match &plan.rules.tour {
         Some(tour) => tour.registrars.get(chosen(tour.registrars.len())).copied(),
-        None => plan
-            .sections
-            .get(chosen(plan.base_section_count()))
-            .map(|it| it.shard),
+        None => plan.sections.get(chosen(plan.base_section_count())).map(|it| it.shard),
     };
     shard.unwrap_or_else(|| plan.first_shard())
 }
@@ -131,8 +123,7 @@ mod tests {
         for claimant in people.chain([Claimant::Card(Instrument(1))]) {
             for shards in [&[8, 8, 5, 3][..], &[]] {
                 let mut member = plan(shards);
-                (member.event, member.rules.tour) =
-                    (EventId(9), Some(Tour::beginning_with(&first)));
+                (member.event, member.rules.tour) = (EventId(9), Some(Tour::beginning_with(&first)));
                 assert_eq!(registrar(&member, claimant), registrar(&first, claimant));
             }
         }
@@ -160,10 +151,7 @@ mod tests {
         assert!(Router::new(0x0fff).is_some());
         assert!(Router::new(0x1000).is_none());
         let router = Router::new(2).expect("2 shards");
-        assert_eq!(
-            router.order_home(OrderId::new(ShardId(2), 5)),
-            Some(ShardId(2))
-        );
+        assert_eq!(router.order_home(OrderId::new(ShardId(2), 5)), Some(ShardId(2)));
         assert_eq!(router.order_home(OrderId::new(ShardId(3), 5)), None);
         assert_eq!(router.order_home(OrderId(0)), None);
     }

@@ -47,10 +47,7 @@ pub fn least_loaded(router: Router, load: &BTreeMap<ShardId, u64>, offset: u64) 
 /// A zone's largest section goes first, to the shard with the least of that zone, and then with the least in total (Graham's LPT rule).
 ///
 /// `sections`: zone and capacity of each. Returns their shards.
-pub fn assign_sections<Zone: Ord + Copy>(
-    used: &[ShardId],
-    sections: &[(Zone, u32)],
-) -> Vec<ShardId> {
+pub fn assign_sections<Zone: Ord + Copy>(used: &[ShardId], sections: &[(Zone, u32)]) -> Vec<ShardId> {
     let mut totals = vec![0u64; used.len()];
     let mut zones: BTreeMap<Zone, Vec<u64>> = BTreeMap::new();
     let mut order: Vec<usize> = (0..sections.len()).collect();
@@ -73,12 +70,7 @@ pub fn assign_sections<Zone: Ord + Copy>(
 mod tests {
     use super::*;
 
-    fn assign_sections(
-        router: Router,
-        capacities: &[u32],
-        offset: u64,
-        count: u16,
-    ) -> Vec<ShardId> {
+    fn assign_sections(router: Router, capacities: &[u32], offset: u64, count: u16) -> Vec<ShardId> {
         let mut used = least_loaded(router, &BTreeMap::new(), offset);
         used.truncate(usize::from(count.max(1)));
         let sections: Vec<_> = capacities.iter().map(|it| ((), *it)).collect();
@@ -103,10 +95,7 @@ mod tests {
             counts[usize::from(shard.0) - 1] += 1;
         }
         assert_eq!(counts.iter().sum::<i32>(), 70);
-        assert!(
-            counts.iter().all(|&count| count == 8 || count == 9),
-            "{counts:?}"
-        );
+        assert!(counts.iter().all(|&count| count == 8 || count == 9), "{counts:?}");
     }
 
     #[test]
@@ -114,11 +103,7 @@ mod tests {
         let router = Router::new(2).expect("2 shards");
         let shards = assign_sections(router, &[10, 20_000, 10, 10], 0, 2);
         let huge = shards[1];
-        assert!(
-            [shards[0], shards[2], shards[3]]
-                .iter()
-                .all(|&shard| shard != huge)
-        );
+        assert!([shards[0], shards[2], shards[3]].iter().all(|&shard| shard != huge));
     }
 
     #[test]
@@ -149,11 +134,7 @@ mod tests {
             (u64::MAX, 3, u16::MAX),
         ];
         for (capacity, nodes, shards) in cases {
-            assert_eq!(
-                default_shard_count(capacity, nodes),
-                shards,
-                "{capacity} on {nodes}"
-            );
+            assert_eq!(default_shard_count(capacity, nodes), shards, "{capacity} on {nodes}");
         }
     }
 

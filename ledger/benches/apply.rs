@@ -116,12 +116,7 @@ fn open(n: u64) -> (OrderId, BuyerId, Command) {
 
 /// Times `iterations` runs of `each` on copies of `start`, with at most `capacity` runs per copy.
 #[allow(clippy::disallowed_methods, reason = "a benchmark measures real time")]
-fn on_fresh<T: Clone>(
-    start: &T,
-    capacity: u64,
-    iterations: u64,
-    mut each: impl FnMut(&mut T, u64),
-) -> Duration {
+fn on_fresh<T: Clone>(start: &T, capacity: u64, iterations: u64, mut each: impl FnMut(&mut T, u64)) -> Duration {
     let mut spent = Duration::ZERO;
     let mut left = iterations;
     while left > 0 {
@@ -140,9 +135,7 @@ fn holds(c: &mut Criterion) {
     group.throughput(Throughput::Elements(1));
     let start = stadium();
     let capacity = u64::from(SECTIONS) * u64::from(SEATS) / 4;
-    let commands: Vec<Command> = (0..capacity)
-        .map(|n| hold(n, four_seats(n).1, 601_000))
-        .collect();
+    let commands: Vec<Command> = (0..capacity).map(|n| hold(n, four_seats(n).1, 601_000)).collect();
 
     // Budget: 1,000,000 a second.
     group.bench_function("HoldLeg of four seats", |b| {
@@ -154,9 +147,7 @@ fn holds(c: &mut Criterion) {
     });
 
     let best = |n: u64| {
-        let sections = (0..4)
-            .map(|s| SectionNo((n as u16 + s) % SECTIONS))
-            .collect();
+        let sections = (0..4).map(|s| SectionNo((n as u16 + s) % SECTIONS)).collect();
         hold(
             n,
             Want::Best {
@@ -246,11 +237,7 @@ fn orders(c: &mut Criterion) {
                 let (order, buyer, open) = &orders[n as usize];
                 black_box(apply(ledger, 2_000, open));
                 let (order, buyer, why) = (*order, *buyer, command::CloseReason::Cancelled);
-                black_box(apply(
-                    ledger,
-                    2_000,
-                    &Command::CloseOrder { order, buyer, why },
-                ));
+                black_box(apply(ledger, 2_000, &Command::CloseOrder { order, buyer, why }));
             })
         });
     });
@@ -364,9 +351,7 @@ fn waiting_rooms(c: &mut Criterion) {
 
     // Everything that the draw does in `apply`. Budget: 50 ms.
     let mut tree = merkle::Merkle::default();
-    buyers
-        .iter()
-        .for_each(|buyer| tree.push(merkle::leaf(buyer.0, None)));
+    buyers.iter().for_each(|buyer| tree.push(merkle::leaf(buyer.0, None)));
     group.throughput(Throughput::Elements(1));
     group.bench_function("draw over 2,000,000 people", |b| {
         b.iter(|| {

@@ -37,11 +37,7 @@ pub fn disagreements(ledgers: &[&Ledger], event: EventId) -> Option<Vec<String>>
                 .pending_transactions()
                 .map(|it| format!("nothing answers {it:?}")),
         );
-        wrong.extend(
-            ledger
-                .prepared_steps()
-                .map(|it| format!("nothing finishes {it:?}")),
-        );
+        wrong.extend(ledger.prepared_steps().map(|it| format!("nothing finishes {it:?}")));
         check_seats(ledger, &shards, event, &mut wrong)?;
     }
     check_counts(&shards, event, &mut wrong);
@@ -50,12 +46,7 @@ pub fn disagreements(ledgers: &[&Ledger], event: EventId) -> Option<Vec<String>>
 
 /// Checks that every ticket of a paid order is valid, and that every valid ticket belongs to a paid order. Also checks that no seat has
 /// more than one valid ticket (P1, P2). Violations are added to `wrong`. Returns `None` if a needed shard is not in `shards`.
-fn check_seats(
-    ledger: &Ledger,
-    shards: &Shards<'_>,
-    event: EventId,
-    wrong: &mut Vec<String>,
-) -> Option<()> {
+fn check_seats(ledger: &Ledger, shards: &Shards<'_>, event: EventId, wrong: &mut Vec<String>) -> Option<()> {
     for order in ledger.orders_of(event).filter(|order| order.is_paid()) {
         for ticket in order.tickets() {
             if shards.get(&ticket.shard())?.valid_ticket(ticket).is_err() {
@@ -71,8 +62,7 @@ fn check_seats(
         .filter(|it| it.state == TicketState::Valid)
     {
         let order = shards.get(&ticket.order.home())?.order(ticket.order);
-        let order = order
-            .filter(|it| matches!(it.state(), OrderState::Committed { .. } | OrderState::Paid));
+        let order = order.filter(|it| matches!(it.state(), OrderState::Committed { .. } | OrderState::Paid));
         if !order.is_some_and(|order| order.tickets().any(|id| id == ticket.id)) {
             wrong.push(format!("no order has paid for {ticket:?}"));
         }
@@ -83,18 +73,11 @@ fn check_seats(
             wrong.push(format!("{other:?} has the seat of {ticket:?}"));
         }
     }
-    for leg in ledger
-        .seats
-        .legs_of(event)
-        .filter(|it| it.state != LegState::Releasing)
-    {
+    for leg in ledger.seats.legs_of(event).filter(|it| it.state != LegState::Releasing) {
         let order = shards.get(&leg.key.order.home())?.order(leg.key.order);
         let known = order.and_then(|order| order.legs.get(usize::from(leg.key.leg)));
         let agrees = match known.map(|it| it.held(leg.key.leg)) {
-            Some(Some(held)) => {
-                (held.section, held.seats, held.generation)
-                    == (leg.section, leg.seats, leg.generation)
-            }
+            Some(Some(held)) => (held.section, held.seats, held.generation) == (leg.section, leg.seats, leg.generation),
             Some(None) => true,
             // A late request of a forgotten order. The hold ends by itself.
             None => order.is_none() && leg.state == LegState::Held,
@@ -119,9 +102,7 @@ fn check_counts(shards: &Shards<'_>, event: EventId, wrong: &mut Vec<String>) {
     }
     let [used, known] = reported_counts(shards, event);
     if used != known {
-        wrong.push(format!(
-            "shards count {used:?}, and their keepers know {known:?}"
-        ));
+        wrong.push(format!("shards count {used:?}, and their keepers know {known:?}"));
     }
 }
 
@@ -129,22 +110,14 @@ fn check_counts(shards: &Shards<'_>, event: EventId, wrong: &mut Vec<String>) {
 ///
 /// Each shard counts its own tickets and reports the count to the shard that enforces the limit. The first map has the original counts, and
 /// the second map has the reported copies. The two maps must be equal. Their keys are (enforcing shard, counter, counting shard).
-pub(crate) fn reported_counts(
-    shards: &Shards<'_>,
-    event: EventId,
-) -> [BTreeMap<(ShardId, Counter, ShardId), u32>; 2] {
+pub(crate) fn reported_counts(shards: &Shards<'_>, event: EventId) -> [BTreeMap<(ShardId, Counter, ShardId), u32>; 2] {
     let (mut used, mut known) = (BTreeMap::new(), BTreeMap::new());
     for (shard, ledger) in shards {
         let vouchers = ledger.vouchers.counts.keys().map(|(_, counter)| *counter);
-        let claimants = ledger
-            .quotas
-            .homes_of(event)
-            .map(|(_, it, _)| Counter::Of(it));
+        let claimants = ledger.quotas.homes_of(event).map(|(_, it, _)| Counter::Of(it));
         for counter in vouchers.chain(claimants) {
-            if let (Some(keeper), count @ 1..) = (
-                ledger.other_keeper(event, counter),
-                ledger.own_count(event, counter),
-            ) {
+            if let (Some(keeper), count @ 1..) = (ledger.other_keeper(event, counter), ledger.own_count(event, counter))
+            {
                 used.insert((keeper, counter, *shard), count);
             }
         }

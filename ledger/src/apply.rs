@@ -15,12 +15,8 @@ impl Ledger {
     /// A [`Rejection`] means that the command changed nothing but the clock.
     pub fn apply(&mut self, stamp: Stamp, command: &Command) -> Outcome {
         // A restore appends these two commands to a backup, which may violate an invariant already.
-        let is_of_restore = matches!(
-            command,
-            Command::SetVersion { .. } | Command::RecordRollback { .. }
-        );
-        let is_checked =
-            cfg!(debug_assertions) && (!is_of_restore || self.check_invariants().is_ok());
+        let is_of_restore = matches!(command, Command::SetVersion { .. } | Command::RecordRollback { .. });
+        let is_checked = cfg!(debug_assertions) && (!is_of_restore || self.check_invariants().is_ok());
         let before = self.clock.now;
         let now = self.clock.advance(stamp.at);
         self.entropy = stamp.entropy;
@@ -38,12 +34,7 @@ impl Ledger {
 
     /// Executes a command. If the command is accepted, its changes are recorded in the journal and the change feed. If it is rejected, they
     /// are discarded.
-    pub(crate) fn run(
-        &mut self,
-        command: &Command,
-        stamped: Timestamp,
-        before: Timestamp,
-    ) -> Outcome {
+    pub(crate) fn run(&mut self, command: &Command, stamped: Timestamp, before: Timestamp) -> Outcome {
         let checkpoint = self.feed.checkpoint();
         let outcome = self.decide(command, stamped, before, self.clock.now);
         if outcome.is_err() {
@@ -80,9 +71,7 @@ impl Ledger {
                 self.follow_pauses(event, self.clock.now);
             }
         }
-        Acceptance::VersionSet {
-            version: self.version,
-        }
+        Acceptance::VersionSet { version: self.version }
     }
 
     fn forget_ended_orders(&mut self, now: Timestamp) {

@@ -63,13 +63,7 @@ impl CheckoutCounts {
         &mut steps[last].1
     }
 
-    pub(crate) fn count_decline(
-        &mut self,
-        event: EventId,
-        buyer: BuyerId,
-        reason: &str,
-        now: Timestamp,
-    ) {
+    pub(crate) fn count_decline(&mut self, event: EventId, buyer: BuyerId, reason: &str, now: Timestamp) {
         let buyers = &mut self.declined_buyers;
         if buyers
             .iter()

@@ -7,9 +7,7 @@ use crate::ids::*;
 use crate::mail::MailResult;
 use crate::messages::Message;
 pub use crate::office::{OfficeRefund, PayOut, RefundScope};
-pub use crate::order_types::{
-    CloseReason, HoldLeg, LegWant, OfficeOrder, OpenOrder, QueuePass, Want,
-};
+pub use crate::order_types::{CloseReason, HoldLeg, LegWant, OfficeOrder, OpenOrder, QueuePass, Want};
 use crate::outcome::HeldLeg;
 pub use crate::part::RestoreEvent;
 use crate::payments::{PaymentResult, PaymentStep};
@@ -160,10 +158,7 @@ pub enum Command {
     /// Refunds a paid order and frees its seats.
     StartRefund { order: OrderId },
     /// Refunds single tickets of a paid order and frees their seats. Tickets that were refunded before are skipped.
-    RefundTickets {
-        order: OrderId,
-        tickets: Vec<TicketId>,
-    },
+    RefundTickets { order: OrderId, tickets: Vec<TicketId> },
     /// Records how much of a payment has been refunded in total, according to the payment provider. Any amount beyond the refunds that
     /// Usher has requested was refunded by hand in the provider's dashboard.
     RecordReturned {
@@ -323,10 +318,7 @@ pub enum Command {
         to: BuyerId,
     },
     /// Accepts several offered tickets like [`Command::AcceptTicket`], all or none. The buyer's home shard checks their purchase limit.
-    AcceptTickets {
-        tickets: Vec<TicketId>,
-        buyer: BuyerId,
-    },
+    AcceptTickets { tickets: Vec<TicketId>, buyer: BuyerId },
     /// Gives the seats of a held order to another buyer, as a new order.
     ChangeBuyer(ChangeBuyer),
     /// Extends a box office reservation, so that its seats are held at least until `until`. From cluster version 5 on.
@@ -418,10 +410,7 @@ pub enum Command {
     CarryLoss(Box<CarryLoss>),
     /// Adds the page visits that one node has counted to an event's totals. The totals remember the ids of the reports that last changed
     /// them, so that a report which is sent again is ignored. From cluster version 6 on.
-    CountVisits {
-        event: EventId,
-        sources: Vec<SourceVisits>,
-    },
+    CountVisits { event: EventId, sources: Vec<SourceVisits> },
     /// Suspends or resumes refunds and other payouts to an order's buyer. They are suspended while the outcome of a transaction at the
     /// payment provider is unknown. From cluster version 7 on.
     RecordSuspension(Box<RecordSuspension>),

@@ -159,9 +159,7 @@ mod tests {
     fn moving_a_byte_from_one_string_to_the_next_changes_the_digest() {
         let digest = |texts: [&str; 2]| {
             let mut digest = Digest::new();
-            texts
-                .iter()
-                .for_each(|text| digest.put_bytes(text.as_bytes()));
+            texts.iter().for_each(|text| digest.put_bytes(text.as_bytes()));
             digest.finish()
         };
         assert_ne!(digest(["ab", "c"]), digest(["a", "bc"]));

@@ -158,10 +158,7 @@ mod tests {
             Some((Timestamp(10), Due::WaitingRoom(EventId(1))))
         );
         assert_eq!(due.pop_due(Timestamp(19)), None);
-        assert_eq!(
-            due.pop_due(Timestamp(25)),
-            Some((Timestamp(20), Due::Order(order)))
-        );
+        assert_eq!(due.pop_due(Timestamp(25)), Some((Timestamp(20), Due::Order(order))));
         assert!(due.is_empty());
     }
 }

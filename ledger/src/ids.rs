@@ -147,11 +147,7 @@ impl OrderId {
     /// Builds the id of an order whose home is `shard`. The id also contains 110 bits of the caller's value `chosen`, which distinguish it
     /// from other order ids.
     pub fn new(shard: ShardId, chosen: u128) -> Self {
-        Self(uuid_v8(
-            shard,
-            (chosen >> 64) as u64 & (u64::MAX >> 16),
-            chosen as u64,
-        ))
+        Self(uuid_v8(shard, (chosen >> 64) as u64 & (u64::MAX >> 16), chosen as u64))
     }
 
     /// The shard that decides about this order.
@@ -164,11 +160,7 @@ impl TicketId {
     /// Creates the id of a ticket whose seat belongs to `shard`. The id contains the shard's number and 110 bits of `chosen`, which make it
     /// unique.
     pub fn new(shard: ShardId, chosen: u128) -> Self {
-        Self(uuid_v8(
-            shard,
-            (chosen >> 64) as u64 & (u64::MAX >> 16),
-            chosen as u64,
-        ))
+        Self(uuid_v8(shard, (chosen >> 64) as u64 & (u64::MAX >> 16), chosen as u64))
     }
 
     /// The shard that owns the ticket's seat.

@@ -70,9 +70,7 @@ impl Ledger {
         |ledger| {
             let mut rooms = ledger.waiting_rooms.iter();
             require(
-                rooms.all(|(event, room)| {
-                    room.view().is_stopped() == ledger.pause(*event).is_some()
-                }),
+                rooms.all(|(event, room)| room.view().is_stopped() == ledger.pause(*event).is_some()),
                 "the clock of a waiting room stands still exactly during a pause",
                 String::new,
             )
@@ -114,8 +112,7 @@ impl Ledger {
 
     /// Checks all invariants after every command while the state is small, and otherwise after every `LARGE_INTERVAL` commands.
     pub(crate) fn check_invariants_sampled(&self) {
-        let size =
-            self.orders.len() + self.buyers.len() + self.payments.len() + self.seats.legs_count();
+        let size = self.orders.len() + self.buyers.len() + self.payments.len() + self.seats.legs_count();
         let due = size < SMALL_ENTRIES || self.applied.is_multiple_of(LARGE_INTERVAL);
         if due
             && !probes::is_any_planted()
@@ -147,11 +144,7 @@ impl Ledger {
             let slots = self.mail_index.due.of_event(event);
             slots.map(move |slot| self.orders.try_at(slot).filter(|it| it.event == event))
         });
-        let mut refused = self
-            .mail_index
-            .refused
-            .iter()
-            .map(|(_, id)| self.orders.get(id));
+        let mut refused = self.mail_index.refused.iter().map(|(_, id)| self.orders.get(id));
         require(
             due.all(|it| it.is_some()) && refused.all(|it| it.is_some()),
             "an indexed email belongs to an order",
@@ -201,11 +194,9 @@ impl Ledger {
             };
             let free = |seat: &&SeatNo| section.state_of(**seat) == Some(SeatStatus::Available);
             let free = grid.blocked.iter().find(free);
-            require(
-                free.is_none(),
-                "a seat that is not for sale is not free",
-                || format!("{:?}: {free:?}", section.key()),
-            )?;
+            require(free.is_none(), "a seat that is not for sale is not free", || {
+                format!("{:?}: {free:?}", section.key())
+            })?;
         }
         Ok(())
     }
@@ -219,8 +210,7 @@ impl Ledger {
             legs.filter(move |leg| leg.event == *event)
         });
         require(
-            self.orders.indexes_are_consistent(&cancelled)
-                && legs.count() == self.seats.legs_count(),
+            self.orders.indexes_are_consistent(&cancelled) && legs.count() == self.seats.legs_count(),
             "the indexes by event list all orders and legs",
             String::new,
         )
@@ -232,17 +222,13 @@ impl Ledger {
             let holds = match mark.state {
                 MarkState::Open => true,
                 MarkState::Sealed => {
-                    is_installed
-                        && self.seats.counts(event).pinned == 0
-                        && self.orders_of(event).all(Order::was_paid)
+                    is_installed && self.seats.counts(event).pinned == 0 && self.orders_of(event).all(Order::was_paid)
                 }
                 MarkState::Dropped => !is_installed && !self.has_orders_of(event),
             };
-            require(
-                holds,
-                "a sealed event is finished, and a dropped one is gone",
-                || format!("{event:?}: {mark:?}"),
-            )?;
+            require(holds, "a sealed event is finished, and a dropped one is gone", || {
+                format!("{event:?}: {mark:?}")
+            })?;
         }
         Ok(())
     }
@@ -254,8 +240,7 @@ impl Ledger {
             expected.add_bank_transfer(order);
         }
         require(
-            expected.counts == self.vouchers.counts
-                && expected.transfers == self.vouchers.transfers,
+            expected.counts == self.vouchers.counts && expected.transfers == self.vouchers.transfers,
             "vouchers and bank transfers count the tickets of their orders",
             || format!("{:?}, orders have {expected:?}", self.vouchers),
         )
@@ -295,9 +280,7 @@ impl Ledger {
                 || format!("{:?}: legs {legs:?}, seats {counts:?}", section.key()),
             )?;
         }
-        require(taken.is_empty(), "a leg's section is known", || {
-            format!("{taken:?}")
-        })
+        require(taken.is_empty(), "a leg's section is known", || format!("{taken:?}"))
     }
 
     fn a_ticket_that_is_sold_on_is_valid_and_its_seat_is_not_sold(&self) -> Check {
@@ -330,8 +313,7 @@ impl Ledger {
                 continue;
             }
             for (number, part) in order.legs.iter().enumerate() {
-                let Some(generation) = part.generation().filter(|_| part.shard == self.shard)
-                else {
+                let Some(generation) = part.generation().filter(|_| part.shard == self.shard) else {
                     continue;
                 };
                 let leg = self.seats.leg(order.leg_key(number));
@@ -351,9 +333,9 @@ impl Ledger {
             if key.order.home() != self.shard || leg.state == LegState::Releasing {
                 continue;
             }
-            let live = self.order(key.order).is_some_and(|order| {
-                !matches!(order.state(), OrderState::Refunding | OrderState::Refunded)
-            });
+            let live = self
+                .order(key.order)
+                .is_some_and(|order| !matches!(order.state(), OrderState::Refunding | OrderState::Refunded));
             require(live, "a leg of a local order ends with the order", || {
                 format!("{key:?}")
             })?;
@@ -416,17 +398,14 @@ impl Ledger {
             match order.state() {
                 OrderState::Paid => require(
                     order.is_complete()
-                        && (order.amount().is_zero()
-                            || self.attempt_state(order) == Some(AttemptState::Captured)),
+                        && (order.amount().is_zero() || self.attempt_state(order) == Some(AttemptState::Captured)),
                     "a paid order has all tickets and a captured payment",
                     || format!("{order:?}"),
                 )?,
                 OrderState::Committed { captured: true } => {
-                    require(
-                        !order.is_complete(),
-                        "a complete, captured order is paid",
-                        || format!("{}", order.id),
-                    )?;
+                    require(!order.is_complete(), "a complete, captured order is paid", || {
+                        format!("{}", order.id)
+                    })?;
                 }
                 OrderState::Committed { captured: false } => require(
                     self.attempt_state(order) == Some(AttemptState::Capturing),
@@ -440,8 +419,7 @@ impl Ledger {
     }
 
     fn attempt_state(&self, order: &Order) -> Option<AttemptState> {
-        self.attempt(order.id, order.attempts)
-            .map(|attempt| attempt.state)
+        self.attempt(order.id, order.attempts).map(|attempt| attempt.state)
     }
 
     fn an_order_has_at_most_one_running_payment(&self) -> Check {
@@ -449,8 +427,7 @@ impl Ledger {
         let payments = self.payments.sorted().into_iter();
         // The box office takes money for better seats beside the buyer's payment.
         let own = payments.filter(|(key, _)| key.kind() != PaymentKind::Surcharge);
-        for (AttemptKey { order, attempt }, state) in own.map(|(key, attempt)| (key, attempt.state))
-        {
+        for (AttemptKey { order, attempt }, state) in own.map(|(key, attempt)| (key, attempt.state)) {
             if !matches!(
                 state,
                 AttemptState::Authorizing
@@ -462,15 +439,12 @@ impl Ledger {
                 continue;
             }
             let other = running.insert(order, attempt);
+            require(other.is_none(), "an order has at most one running payment", || {
+                format!("{order}")
+            })?;
             require(
-                other.is_none(),
-                "an order has at most one running payment",
-                || format!("{order}"),
-            )?;
-            require(
-                self.order(order).is_some_and(|order| {
-                    order.attempts == attempt && order.accepts_payment_results()
-                }),
+                self.order(order)
+                    .is_some_and(|order| order.attempts == attempt && order.accepts_payment_results()),
                 "a payment in progress belongs to an order that awaits it",
                 || format!("{order} attempt {attempt}: {state:?}"),
             )?;
@@ -498,19 +472,14 @@ impl Ledger {
             for issued in invoice.correction_numbers() {
                 are_new &= corrections.insert(issued.number);
             }
-            require(
-                are_new,
-                "no two invoices of an event have the same number",
-                || format!("{}: {invoice:?}", order.id),
-            )?;
+            require(are_new, "no two invoices of an event have the same number", || {
+                format!("{}: {invoice:?}", order.id)
+            })?;
         }
         for ((event, is_test), found) in numbers {
             let last = self.series_lengths(event, is_test);
             require(
-                found
-                    .iter()
-                    .map(BTreeSet::len)
-                    .eq(last.map(|last| last as usize)),
+                found.iter().map(BTreeSet::len).eq(last.map(|last| last as usize)),
                 "the numbers of an event's invoices have no gap",
                 || format!("{event:?}: {last:?} were given, {found:?} exist"),
             )?;
@@ -531,16 +500,8 @@ impl Ledger {
         }
         for state in self.events.values() {
             let event = state.plan.event;
-            expected.extend(
-                self.seats
-                    .stock_due(event)
-                    .map(|at| (at, Due::Stock(event))),
-            );
-            expected.extend(
-                state
-                    .waiting_room_due
-                    .map(|at| (at, Due::WaitingRoom(event))),
-            );
+            expected.extend(self.seats.stock_due(event).map(|at| (at, Due::Stock(event))));
+            expected.extend(state.waiting_room_due.map(|at| (at, Due::WaitingRoom(event))));
         }
         let resales = self.tickets().resales();
         expected.extend(resales.map(|(ticket, resale)| (resale.until, Due::Resale(ticket))));
@@ -550,11 +511,9 @@ impl Ledger {
         expected.sort_unstable();
         let missing = |entry: &&(Timestamp, Due)| !self.due.contains(entry.0, entry.1);
         let missing = expected.iter().find(missing);
-        require(
-            missing.is_none(),
-            "every deadline is in the due index",
-            || format!("{missing:?}"),
-        )?;
+        require(missing.is_none(), "every deadline is in the due index", || {
+            format!("{missing:?}")
+        })?;
         require(
             expected.len() == self.due.len(),
             "the due index has no entry without a reason",

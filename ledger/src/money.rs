@@ -155,10 +155,7 @@ mod tests {
     #[test]
     fn amounts_have_the_digest_of_plain_numbers() {
         assert_eq!(digest(&Money(1250)), digest(&1250u64));
-        assert_eq!(
-            digest(&vec![Money(1250), Money::ZERO]),
-            digest(&vec![1250u64, 0])
-        );
+        assert_eq!(digest(&vec![Money(1250), Money::ZERO]), digest(&vec![1250u64, 0]));
     }
 
     #[test]

@@ -217,10 +217,7 @@ impl QueuePass {
 
     /// Splits a pass's index into the number of the phase and the index in its waiting room: the reverse of [`Self::index_in`].
     pub fn phase_and_index(index: u64) -> (u8, u64) {
-        (
-            (index >> Self::INDEX_BITS) as u8,
-            index % (1 << Self::INDEX_BITS),
-        )
+        ((index >> Self::INDEX_BITS) as u8, index % (1 << Self::INDEX_BITS))
     }
 
     /// The number of the sale phase whose waiting room has issued the queue pass. It is 0 if there is no pass, or if the pass is from the

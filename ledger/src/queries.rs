@@ -44,11 +44,7 @@ impl Ledger {
     /// While holds exist, the result is at most [`CLOCK_INTERVAL_MS_MAX`] after the ledger's clock. Log entries then follow each other at
     /// least that often, so the ledger can treat a longer gap between entries as an outage.
     pub fn next_due(&self) -> Option<Timestamp> {
-        let all = [
-            self.due.next(),
-            self.refund_due(),
-            self.transactions.next_deadline(),
-        ];
+        let all = [self.due.next(), self.refund_due(), self.transactions.next_deadline()];
         let due = all.into_iter().flatten().min();
         let due = due.filter(|_| self.closed_since.is_none())?;
         let holds_exist = self

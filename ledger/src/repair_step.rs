@@ -33,16 +33,10 @@ pub enum RepairStep {
         message: Message,
     },
     /// Makes the seats of an unsold leg available again immediately, as part of a shard's repair.
-    Free {
-        leg: LegKey,
-        generation: HoldGeneration,
-    },
+    Free { leg: LegKey, generation: HoldGeneration },
     /// Holds the seats of a leg again after the shard has lost the log entries that created the hold. The seats need not be for sale now.
     /// Only a shard under repair accepts this step.
-    Reinstate {
-        hold: HoldLeg,
-        generation: HoldGeneration,
-    },
+    Reinstate { hold: HoldLeg, generation: HoldGeneration },
     /// Continues a payment whose start was recorded only in log entries that the shard has lost. Only a shard under repair accepts this
     /// step.
     Resume {

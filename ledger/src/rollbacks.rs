@@ -87,8 +87,6 @@ impl Ledger {
     /// replica that was ahead of that copy can still report lost changes.
     pub fn has_lost_fact(&self, number: u64) -> bool {
         let mut last_facts = self.rollbacks.last_facts.iter();
-        last_facts.any(|last| {
-            shard_generation::of(*last) == shard_generation::of(number) && *last < number
-        })
+        last_facts.any(|last| shard_generation::of(*last) == shard_generation::of(number) && *last < number)
     }
 }

@@ -104,9 +104,7 @@ impl Movement {
     }
 
     pub fn from_number(number: u8) -> Option<Self> {
-        Self::ALL
-            .into_iter()
-            .find(|movement| movement.number() == number)
+        Self::ALL.into_iter().find(|movement| movement.number() == number)
     }
 }
 

@@ -68,8 +68,7 @@ impl<T: Keyed> Slab<T> {
     /// The slot number of the record with this key.
     #[inline]
     pub fn find(&self, key: &T::Key) -> Option<u32> {
-        self.index
-            .find(hash_of(key), |no| self.at(no).key() == *key)
+        self.index.find(hash_of(key), |no| self.at(no).key() == *key)
     }
 
     /// The record in slot `no`, which must be in use.
@@ -91,9 +90,7 @@ impl<T: Keyed> Slab<T> {
     /// The record in slot `no`, which must be in use. Its key must not be changed.
     #[inline]
     pub fn at_mut(&mut self, no: u32) -> &mut T {
-        self.slot_mut(no)
-            .as_mut()
-            .expect("only slots in use have numbers")
+        self.slot_mut(no).as_mut().expect("only slots in use have numbers")
     }
 
     pub fn get(&self, key: &T::Key) -> Option<&T> {
@@ -133,10 +130,7 @@ impl<T: Keyed> Slab<T> {
 
     /// Removes the record in slot `no`, which must be in use.
     pub fn take(&mut self, no: u32) -> T {
-        let record = self
-            .slot_mut(no)
-            .take()
-            .expect("only slots in use have numbers");
+        let record = self.slot_mut(no).take().expect("only slots in use have numbers");
         self.index.remove(hash_of(&record.key()), no);
         self.free.push(no);
         record
@@ -162,10 +156,7 @@ impl<T: Keyed> Slab<T> {
     /// Calls `wanted` for the records, and collects up to `limit` results that are `Some`. The order of the records can differ between
     /// replicas, so no decision of the ledger may depend on which results are returned or on their order.
     pub fn find_some<R>(&self, limit: usize, wanted: impl FnMut(&T) -> Option<R>) -> Vec<R> {
-        records(&self.chunks)
-            .filter_map(wanted)
-            .take(limit)
-            .collect()
+        records(&self.chunks).filter_map(wanted).take(limit).collect()
     }
 
     /// Calls `visit` for one batch of up to [`PART_RECORDS`] records, in no particular order. `part` is the number of the batch. Returns
@@ -269,9 +260,7 @@ mod tests {
         let (mut slab, mut model) = (Slab::default(), BTreeMap::new());
         let mut random = 7u64;
         for _ in 0..20_000 {
-            random = random
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1);
+            random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
             let key = (random >> 33) as u32 % 700;
             let value = Pair(key, key.to_string());
             match (random >> 60) & 1 {
@@ -281,10 +270,7 @@ mod tests {
                     model.insert(key, value);
                 }
             }
-            assert_eq!(
-                (slab.len(), slab.is_empty()),
-                (model.len(), model.is_empty())
-            );
+            assert_eq!((slab.len(), slab.is_empty()), (model.len(), model.is_empty()));
             let asked = (random >> 40) as u32 % 700;
             assert_eq!(slab.get(&asked), model.get(&asked));
         }

@@ -60,10 +60,7 @@ impl SlotIndex {
         let (hash, slot_after) = (hash as u32, slot + 1);
         let mut hole = self.home(hash);
         while (self.cells[hole].hash, self.cells[hole].slot_after) != (hash, slot_after) {
-            assert!(
-                self.cells[hole].slot_after != 0,
-                "the slot must have been inserted"
-            );
+            assert!(self.cells[hole].slot_after != 0, "the slot must have been inserted");
             hole = self.after(hole);
         }
         self.len -= 1;
@@ -109,11 +106,7 @@ impl SlotIndex {
 
     #[inline]
     fn after(&self, at: usize) -> usize {
-        if at + 1 == self.cells.len() {
-            0
-        } else {
-            at + 1
-        }
+        if at + 1 == self.cells.len() { 0 } else { at + 1 }
     }
 
     /// Number of steps forward from the hash table's cell `from` to its cell `to`, wrapping around at the end of the table.
@@ -179,9 +172,7 @@ mod tests {
         let (mut index, mut model) = (SlotIndex::default(), BTreeMap::new());
         let mut random = 7u64;
         for _ in 0..20_000 {
-            random = random
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1);
+            random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
             let slot = (random >> 33) as u32 % 200;
             let hash = u64::from(slot % 13) * 5;
             if model.remove(&slot).is_some() {

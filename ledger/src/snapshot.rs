@@ -99,8 +99,7 @@ impl Ledger {
     /// Derives the state that depends on all parts.
     pub(crate) fn complete_parts(&mut self, head: &Head, saved_events: &[SavedEventSeats]) {
         self.restore_saved_events(saved_events);
-        self.seats
-            .restore_marks(head.generation, head.hold_ms_longest);
+        self.seats.restore_marks(head.generation, head.hold_ms_longest);
         self.count_orders();
         for event in self.archive.sealed().clone() {
             self.suspend_deadlines(event);

@@ -154,10 +154,7 @@ pub struct ResaleRefund {
 }
 
 /// Groups items by the shard to which they belong. Items of the shard `except` are left out.
-pub(crate) fn by_shard<T>(
-    items: impl IntoIterator<Item = (ShardId, T)>,
-    except: ShardId,
-) -> BTreeMap<ShardId, Vec<T>> {
+pub(crate) fn by_shard<T>(items: impl IntoIterator<Item = (ShardId, T)>, except: ShardId) -> BTreeMap<ShardId, Vec<T>> {
     let mut groups = BTreeMap::<_, Vec<T>>::new();
     for (shard, item) in items.into_iter().filter(|(shard, _)| *shard != except) {
         groups.entry(shard).or_default().push(item);

@@ -15,10 +15,7 @@ pub(crate) struct StoredSeats(Repr);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Repr {
-    Inline {
-        count: u8,
-        seats: [SeatNo; INLINE_SEATS],
-    },
+    Inline { count: u8, seats: [SeatNo; INLINE_SEATS] },
     Heap(Box<SeatList>),
     Standing(u8),
 }
@@ -50,8 +47,7 @@ impl StoredSeats {
     pub(crate) fn get(&self) -> LegSeats {
         match &self.0 {
             Repr::Inline { count, seats } => LegSeats::Numbered(
-                SeatList::new(&seats[..usize::from(*count)])
-                    .expect("a leg may have more than six seats"),
+                SeatList::new(&seats[..usize::from(*count)]).expect("a leg may have more than six seats"),
             ),
             Repr::Heap(list) => LegSeats::Numbered(**list),
             Repr::Standing(count) => LegSeats::Standing(*count),

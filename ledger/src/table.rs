@@ -215,10 +215,6 @@ mod tests {
             low[(hash & 63) as usize] += 1;
             high[(hash >> 58) as usize] += 1;
         }
-        assert!(
-            low.iter()
-                .chain(&high)
-                .all(|count| (800..1200).contains(count))
-        );
+        assert!(low.iter().chain(&high).all(|count| (800..1200).contains(count)));
     }
 }

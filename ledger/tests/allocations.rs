@@ -33,11 +33,7 @@ fn no_command_copies_all_closed_orders() {
     let mut ledger = Ledger::new(HERE);
     let layout = Layout::Standing { capacity: 1_000 };
     let plan = examples::event(EVENT, vec![examples::section(HERE, layout, Money(4_500))]);
-    apply(
-        &mut ledger,
-        1_000_000,
-        Command::InstallEvent(Box::new(plan)),
-    );
+    apply(&mut ledger, 1_000_000, Command::InstallEvent(Box::new(plan)));
     let mut most = 0;
     for n in 0..ORDERS {
         let (order, buyer) = (OrderId::new(HERE, spread(n)), BuyerId(spread(n)));
@@ -71,8 +67,5 @@ fn no_command_copies_all_closed_orders() {
             most = most.max(HEAP.peak_usage().saturating_sub(before));
         }
     }
-    assert!(
-        most <= BYTES_PER_COMMAND_MAX,
-        "{most} bytes for one command"
-    );
+    assert!(most <= BYTES_PER_COMMAND_MAX, "{most} bytes for one command");
 }

@@ -76,11 +76,7 @@ fn buy(ledger: &mut Ledger, event: EventId, number: u128) {
 fn shard() -> Ledger {
     let mut ledger = Ledger::new(SHARD);
     let version = version::NEWEST;
-    for command in [
-        Command::SetVersion { version },
-        install(OLD),
-        install(OTHER),
-    ] {
+    for command in [Command::SetVersion { version }, install(OLD), install(OTHER)] {
         apply(&mut ledger, command).unwrap();
     }
     for (event, number) in [(OLD, 1), (OLD, 2), (OTHER, 3)] {
@@ -132,30 +128,15 @@ fn a_sealed_event_refuses_commands_and_a_message_breaks_its_seal() {
     apply(&mut ledger, seal(SEAL)).unwrap();
     let ticket = ledger.order(id(1)).unwrap().tickets().next().unwrap();
     let renew = Command::RenewTicket { ticket, from: 0 };
-    for command in [
-        open(OLD, 4),
-        Command::StartRefund { order: id(1) },
-        renew.clone(),
-    ] {
+    for command in [open(OLD, 4), Command::StartRefund { order: id(1) }, renew.clone()] {
         assert_eq!(apply(&mut ledger, command), Err(Rejection::EventSealed));
     }
     buy(&mut ledger, OTHER, 5);
     assert!(ledger.mails_due().all(|(order, _)| order.event == OTHER));
 
-    let leg = LegKey {
-        order: id(1),
-        leg: 0,
-    };
+    let leg = LegKey { order: id(1), leg: 0 };
     let (from, first, messages) = (ShardId(2), 1, vec![Message::LegPinned { leg }]);
-    apply(
-        &mut ledger,
-        Command::Deliver {
-            from,
-            first,
-            messages,
-        },
-    )
-    .unwrap();
+    apply(&mut ledger, Command::Deliver { from, first, messages }).unwrap();
     assert_eq!(ledger.archive_mark(OLD).unwrap().state, MarkState::Open);
     for late in [seal(SEAL), drop_event(SEAL)] {
         assert_eq!(apply(&mut ledger, late), Err(Rejection::SealStale));
@@ -169,40 +150,21 @@ fn a_dropped_event_refunds_no_late_report_and_returns_whole() {
     let (facts, other) = (ledger.feed_sequence(), ledger.event_parts(OTHER).unwrap());
     apply(&mut ledger, seal(SEAL)).unwrap();
     let parts = ledger.event_parts(OLD).unwrap();
+    assert_eq!(apply(&mut ledger, drop_event(SEAL)), Ok(Acceptance::EventDropped));
     assert_eq!(
-        apply(&mut ledger, drop_event(SEAL)),
-        Ok(Acceptance::EventDropped)
-    );
-    assert_eq!(
-        (
-            ledger.sizes().orders,
-            ledger.sizes().tickets,
-            ledger.sizes().payments
-        ),
+        (ledger.sizes().orders, ledger.sizes().tickets, ledger.sizes().payments),
         (1, 2, 1)
     );
     assert_eq!(ledger.event_parts(OTHER).unwrap()[1..], other[1..]);
-    assert_eq!(
-        apply(&mut ledger, install(OLD)),
-        Err(Rejection::EventUnknown)
-    );
-    assert_eq!(
-        apply(&mut ledger, seal(SEAL + 1)),
-        Err(Rejection::SealStale)
-    );
+    assert_eq!(apply(&mut ledger, install(OLD)), Err(Rejection::EventUnknown));
+    assert_eq!(apply(&mut ledger, seal(SEAL + 1)), Err(Rejection::SealStale));
 
     let capture = report(1, PaymentStep::Capture);
-    assert_eq!(
-        apply(&mut ledger, capture.clone()),
-        Err(Rejection::OrderMayBeArchived)
-    );
+    assert_eq!(apply(&mut ledger, capture.clone()), Err(Rejection::OrderMayBeArchived));
     assert_eq!(ledger.payments_due_count(), 0);
     let slice = Ledger::from_parts(parts.clone()).unwrap();
     let phase = OrderPhase::Paid;
-    assert_eq!(
-        slice.rehearse(NOW, &capture),
-        Some(Ok(Acceptance::Payment { phase }))
-    );
+    assert_eq!(slice.rehearse(NOW, &capture), Some(Ok(Acceptance::Payment { phase })));
     let reading = |refunds| {
         Command::RecordRefunds(Box::new(RecordRefunds {
             order: id(1),
@@ -217,29 +179,20 @@ fn a_dropped_event_refunds_no_late_report_and_returns_whole() {
     assert_eq!(slice.rehearse(NOW, &reading(Vec::new())), stale);
     let refund = ReportedRefund::new("re_1", Money(1), RefundStatus::Succeeded);
     assert_eq!(slice.rehearse(NOW, &reading(vec![refund])), None);
-    assert_eq!(
-        slice.rehearse(NOW, &Command::StartRefund { order: id(1) }),
-        None
-    );
+    assert_eq!(slice.rehearse(NOW, &Command::StartRefund { order: id(1) }), None);
 
     // A slice without its legs is refused, and so is one with another event. The restore can begin again.
     let restoring = |received| Ok(Acceptance::EventRestoring { received });
     assert!(matches!(parts[2], Part::Legs(_)));
     for bad in [parts[3..].to_vec(), [&parts[2..], &other[1..]].concat()] {
         assert_eq!(apply(&mut ledger, piece(0, &parts[..2])), restoring(1));
-        assert_eq!(
-            apply(&mut ledger, piece(1, &bad)),
-            Err(Rejection::Malformed)
-        );
+        assert_eq!(apply(&mut ledger, piece(1, &bad)), Err(Rejection::Malformed));
         assert!(ledger.event(OLD).is_none());
     }
     assert_eq!(apply(&mut ledger, piece(0, &parts[..3])), restoring(1));
     let mut ledger = Ledger::from_parts(ledger.parts()).unwrap();
     assert_eq!(apply(&mut ledger, piece(1, &parts[3..])), restoring(2));
-    assert_eq!(
-        apply(&mut ledger, drop_event(SEAL)),
-        Err(Rejection::SealStale)
-    );
+    assert_eq!(apply(&mut ledger, drop_event(SEAL)), Err(Rejection::SealStale));
     assert_eq!(ledger.event_parts(OLD).unwrap()[1..], parts[1..]);
     assert_eq!(ledger.feed_sequence(), facts);
 
@@ -286,10 +239,7 @@ fn a_check_in_steps_decides_as_one_in_the_last_piece() {
         for number in 0..count {
             let parts = if number == 0 { &good[..] } else { &[] };
             let received = number + 1;
-            assert_eq!(
-                send(number, parts),
-                Ok(Acceptance::EventRestoring { received })
-            );
+            assert_eq!(send(number, parts), Ok(Acceptance::EventRestoring { received }));
         }
         assert_eq!(ledger.event_parts(OLD).unwrap()[1..], good[1..]);
     }
@@ -315,10 +265,7 @@ fn the_orders_of_a_cancelled_event_are_listed_until_their_refunds_begin() {
     cancelled.version += 1;
     cancelled.rules.sale = Sale::Cancelled;
     apply(&mut ledger, Command::InstallEvent(Box::new(cancelled))).unwrap();
-    assert_eq!(
-        ledger.seal_obstacle(OLD, true),
-        Some(Obstacle::CancelledOrders)
-    );
+    assert_eq!(ledger.seal_obstacle(OLD, true), Some(Obstacle::CancelledOrders));
     for left in [2, 1] {
         let due = ledger.orders_of_cancelled_events(10);
         assert_eq!(due.len(), left);

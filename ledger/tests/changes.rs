@@ -49,10 +49,7 @@ fn open(number: u128, wants: &[(u16, &[u16])]) -> Command {
 }
 
 fn numbers(ledger: &mut Ledger) -> Vec<u8> {
-    ledger
-        .take_changes()
-        .map(|change| change.number())
-        .collect()
+    ledger.take_changes().map(|change| change.number()).collect()
 }
 
 #[test]
@@ -80,10 +77,7 @@ fn an_order_leaves_a_change_for_every_step() {
     let changes: Vec<Change> = ledger.take_changes().collect();
     let numbers: Vec<u8> = changes.iter().map(Change::number).collect();
     // Opened, two legs held, held; pinned, payment started; committed, sold; paid; refund, revoked.
-    assert_eq!(
-        numbers,
-        [6, 17, 17, 7, 18, 18, 9, 12, 20, 20, 13, 15, 22, 22]
-    );
+    assert_eq!(numbers, [6, 17, 17, 7, 18, 18, 9, 12, 20, 20, 13, 15, 22, 22]);
     assert_eq!(ledger.feed_sequence(), 15);
     assert!(changes.iter().all(|change| change.event() == EVENT));
 }

@@ -67,9 +67,7 @@ fn every_short_history_of_one_order_over_two_shards_ends_complete_or_without_any
         },
     };
     let open = new_order(id, EVENT, BuyerId(1), vec![leg(1), leg(2)]);
-    world
-        .apply(ShardId(1), &Command::OpenOrder(Box::new(open)))
-        .unwrap();
+    world.apply(ShardId(1), &Command::OpenOrder(Box::new(open))).unwrap();
     let opened = world.clone();
     let mut legs = Vec::new();
     for leg in 0..2 {
@@ -84,10 +82,7 @@ fn every_short_history_of_one_order_over_two_shards_ends_complete_or_without_any
             until,
             phase: 0,
         };
-        match world.apply(
-            ShardId(1 + u16::from(leg)),
-            &Command::HoldLeg(Box::new(hold)),
-        ) {
+        match world.apply(ShardId(1 + u16::from(leg)), &Command::HoldLeg(Box::new(hold))) {
             Ok(Acceptance::LegHeld(held)) => legs.push(held),
             other => panic!("{other:?}"),
         }
@@ -116,11 +111,7 @@ fn every_short_history_of_one_order_over_two_shards_ends_complete_or_without_any
             todo.push_back((world, steps + 1));
         }
     }
-    assert!(
-        ends.len() == 2 && seen.len() > 300,
-        "{ends:?} of {}",
-        seen.len()
-    );
+    assert!(ends.len() == 2 && seen.len() > 300, "{ends:?} of {}", seen.len());
 }
 
 /// The state without the number of commands that led to it.
@@ -136,10 +127,7 @@ fn act(world: &mut World, id: OrderId, action: usize) {
     match action {
         // One message of one outbox arrives.
         0..=3 => {
-            let (from, to) = (
-                ShardId(1 + action as u16 / 2),
-                ShardId(1 + action as u16 % 2),
-            );
+            let (from, to) = (ShardId(1 + action as u16 / 2), ShardId(1 + action as u16 % 2));
             let Some((deliver, first, _)) = world.delivery(from, to, 1) else {
                 return;
             };
@@ -149,9 +137,7 @@ fn act(world: &mut World, id: OrderId, action: usize) {
                 once,
                 "a repeated message has no further effect"
             );
-            world
-                .apply(from, &Command::Acknowledge { to, through: first })
-                .unwrap();
+            world.apply(from, &Command::Acknowledge { to, through: first }).unwrap();
         }
         4 => {
             let pay = start_payment(id, BuyerId(1), "card");
@@ -162,13 +148,9 @@ fn act(world: &mut World, id: OrderId, action: usize) {
                 return;
             };
             let result = if action == 5 || due.step == PaymentStep::Capture {
-                PaymentResult::Done {
-                    reference: "r".into(),
-                }
+                PaymentResult::Done { reference: "r".into() }
             } else {
-                PaymentResult::Refused {
-                    reason: "no".into(),
-                }
+                PaymentResult::Refused { reason: "no".into() }
             };
             world.apply(ShardId(1), &answer(&due, result)).unwrap();
         }
@@ -186,17 +168,11 @@ fn ends_paid(mut world: World, id: OrderId) -> bool {
         world.apply_everywhere(&Command::Tick);
         world.deliver_all();
         for due in world.shard(ShardId(1)).payments_due(9) {
-            let result = PaymentResult::Done {
-                reference: "r".into(),
-            };
+            let result = PaymentResult::Done { reference: "r".into() };
             world.apply(ShardId(1), &answer(&due, result)).unwrap();
         }
     }
-    let sold: u32 = world
-        .shards
-        .iter()
-        .map(|shard| shard.counts(EVENT).sold)
-        .sum();
+    let sold: u32 = world.shards.iter().map(|shard| shard.counts(EVENT).sold).sum();
     let held: u32 = world
         .shards
         .iter()

@@ -110,14 +110,7 @@ fn a_request_for_the_best_seats_is_recognised_for_as_long_as_its_order_is_rememb
 /// Tickets that follow from their leg's id are not stored. Other tickets are.
 #[test]
 fn an_order_has_the_tickets_that_its_legs_shard_issued_whatever_their_ids() {
-    let derived = seats::ticket_id(
-        THERE,
-        LegKey {
-            order: id(),
-            leg: 0,
-        },
-        0,
-    );
+    let derived = seats::ticket_id(THERE, LegKey { order: id(), leg: 0 }, 0);
     for issued in [derived, TicketId(0xbad)] {
         let mut ledger = ledger();
         apply(&mut ledger, open(vec![best(THERE, &[2], 1)])).unwrap();
@@ -128,13 +121,7 @@ fn an_order_has_the_tickets_that_its_legs_shard_issued_whatever_their_ids() {
             generation: HoldGeneration(9),
             price_each: Money(900),
         };
-        let (order, leg) = (
-            id(),
-            LegKey {
-                order: id(),
-                leg: 0,
-            },
-        );
+        let (order, leg) = (id(), LegKey { order: id(), leg: 0 });
         let legs = vec![held];
         apply(&mut ledger, Command::RecordHeld { order, legs }).unwrap();
         let (buyer, method) = (BUYER, "tok".to_owned());
@@ -164,9 +151,7 @@ fn an_order_has_the_tickets_that_its_legs_shard_issued_whatever_their_ids() {
                 step,
                 attempt: 1,
                 opened_s: None,
-                result: PaymentResult::Done {
-                    reference: "pi".into(),
-                },
+                result: PaymentResult::Done { reference: "pi".into() },
             };
             apply(&mut ledger, paid).unwrap();
         }

@@ -58,11 +58,7 @@ impl Run {
     pub fn new(seed: u64) -> Self {
         let mut world = World::new(SHARDS);
         world.now = Timestamp(1_000);
-        let mut event = plan::event(
-            (1..=SHARDS)
-                .map(|shard| plan::seated(shard, 2, 4, 10))
-                .collect(),
-        );
+        let mut event = plan::event((1..=SHARDS).map(|shard| plan::seated(shard, 2, 4, 10)).collect());
         event.rules.hold_ms = HOLD_MS;
         event.rules.buyer_seats_max = BUYER_MAX;
         for outcome in world.apply_everywhere(&Command::InstallEvent(Box::new(event))) {
@@ -126,11 +122,7 @@ impl Run {
         let answer = self.world.apply(home, &open);
         if !matches!(answer, Ok(Acceptance::OrderRefused(_)) | Err(_)) {
             self.orders.push((id, buyer));
-            assert_eq!(
-                self.world.apply(home, &open),
-                answer,
-                "a repeat gets the same answer"
-            );
+            assert_eq!(self.world.apply(home, &open), answer, "a repeat gets the same answer");
         }
     }
 
@@ -165,17 +157,12 @@ impl Run {
                 until: order.until,
                 phase: 0,
             };
-            if let Ok(Acceptance::LegHeld(held)) = self
-                .world
-                .apply(leg.shard, &Command::HoldLeg(Box::new(hold)))
-            {
+            if let Ok(Acceptance::LegHeld(held)) = self.world.apply(leg.shard, &Command::HoldLeg(Box::new(hold))) {
                 legs.push(held);
             }
         }
         if !self.rng.one_in(4) {
-            let _ = self
-                .world
-                .apply(id.home(), &Command::RecordHeld { order: id, legs });
+            let _ = self.world.apply(id.home(), &Command::RecordHeld { order: id, legs });
         }
     }
 
@@ -183,9 +170,7 @@ impl Run {
         let Some((order, buyer)) = self.any_order() else {
             return;
         };
-        let _ = self
-            .world
-            .apply(order.home(), &start_payment(order, buyer, "card"));
+        let _ = self.world.apply(order.home(), &start_payment(order, buyer, "card"));
     }
 
     pub fn close_or_refund(&mut self) {
@@ -249,27 +234,15 @@ impl Run {
                 to,
                 first,
                 messages,
-            } => {
-                match self.world.apply(
-                    to,
-                    &Command::Deliver {
-                        from,
-                        first,
-                        messages,
-                    },
-                ) {
-                    Ok(Acceptance::Delivered { through }) => {
-                        self.network
-                            .push(Packet::Acknowledgement { from, to, through });
-                    }
-                    Err(Rejection::DeliveryGap { expected }) => assert!(first > expected),
-                    other => panic!("{other:?}"),
+            } => match self.world.apply(to, &Command::Deliver { from, first, messages }) {
+                Ok(Acceptance::Delivered { through }) => {
+                    self.network.push(Packet::Acknowledgement { from, to, through });
                 }
-            }
+                Err(Rejection::DeliveryGap { expected }) => assert!(first > expected),
+                other => panic!("{other:?}"),
+            },
             Packet::Acknowledgement { from, to, through } => {
-                self.world
-                    .apply(from, &Command::Acknowledge { to, through })
-                    .unwrap();
+                self.world.apply(from, &Command::Acknowledge { to, through }).unwrap();
             }
         }
     }
@@ -319,17 +292,11 @@ impl Run {
     /// The provider accepts a refund and carries it out later, or it fails.
     fn refund_pauses(&mut self, due: &PaymentDue) {
         let result = if self.rng.one_in(2) {
-            PaymentResult::Accepted {
-                reference: "r".into(),
-            }
+            PaymentResult::Accepted { reference: "r".into() }
         } else {
-            PaymentResult::Refused {
-                reason: "no".into(),
-            }
+            PaymentResult::Refused { reason: "no".into() }
         };
-        self.world
-            .apply(due.order.home(), &answer(due, result))
-            .unwrap();
+        self.world.apply(due.order.home(), &answer(due, result)).unwrap();
     }
 
     /// Carries out a call of the provider. A repeated call has no further effect.
@@ -350,22 +317,15 @@ impl Run {
         }
         let after = self.money.get(&key).copied();
         let done = match due.step {
-            PaymentStep::Authorize => matches!(
-                after,
-                Some(Money::Authorized | Money::Captured | Money::Refunded)
-            ),
+            PaymentStep::Authorize => matches!(after, Some(Money::Authorized | Money::Captured | Money::Refunded)),
             PaymentStep::Capture => matches!(after, Some(Money::Captured | Money::Refunded)),
             PaymentStep::Cancel => matches!(after, Some(Money::Cancelled | Money::Declined)),
             PaymentStep::Refund => after == Some(Money::Refunded),
         };
         if done {
-            PaymentResult::Done {
-                reference: "r".into(),
-            }
+            PaymentResult::Done { reference: "r".into() }
         } else {
-            PaymentResult::Refused {
-                reason: "no".into(),
-            }
+            PaymentResult::Refused { reason: "no".into() }
         }
     }
 
@@ -386,8 +346,8 @@ impl Run {
                 }
                 // After the order has closed, the message that releases the leg is under way.
                 let home = self.world.shard(leg.key.order.home());
-                let known = home.order(leg.key.order).is_some_and(Order::is_sold)
-                    || home.closed_order(leg.key.order).is_some();
+                let known =
+                    home.order(leg.key.order).is_some_and(Order::is_sold) || home.closed_order(leg.key.order).is_some();
                 assert!(known, "{:?} is sold, but its order is not", leg.key);
             }
         }
@@ -433,10 +393,7 @@ impl Run {
                             leg: number as u8,
                         });
                         let leg = leg.expect("a paid order has all legs");
-                        assert_eq!(
-                            (leg.state, leg.seats.count()),
-                            (LegState::Sold, part.count())
-                        );
+                        assert_eq!((leg.state, leg.seats.count()), (LegState::Sold, part.count()));
                     }
                     assert_eq!(
                         self.money.get(&(*id, order.attempts)),
@@ -467,11 +424,7 @@ impl Run {
         }
         for buyer in (1..=4).map(BuyerId) {
             let bought = bought.get(&buyer).copied().unwrap_or(0);
-            let homes = self
-                .world
-                .shards
-                .iter()
-                .map(|shard| shard.buyer(EVENT, buyer).seats);
+            let homes = self.world.shards.iter().map(|shard| shard.buyer(EVENT, buyer).seats);
             assert_eq!(homes.sum::<u16>(), bought, "{buyer:?}'s allowance");
         }
     }

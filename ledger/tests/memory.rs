@@ -182,8 +182,7 @@ fn measure(hall: Hall) -> Vec<(&'static str, usize)> {
         drop(apply(&mut ledger, 1_000, install));
     });
     measured.push(("fresh", fresh));
-    let ((), held) =
-        cost(|| (0..ORDERS).for_each(|n| drop(apply(&mut ledger, 2_000 + n / 20, open(hall, n)))));
+    let ((), held) = cost(|| (0..ORDERS).for_each(|n| drop(apply(&mut ledger, 2_000 + n / 20, open(hall, n)))));
     assert_eq!(u64::from(ledger.counts(EVENT).held), SECTIONS * SEATS);
     assert_eq!(ledger.sizes().buyers as u64, ORDERS);
     measured.push(("held", fresh + held));
@@ -239,9 +238,7 @@ fn an_event_of_70_000_seats_takes_at_most_8_mib_and_a_waiting_buyer_128_bytes() 
     );
     let ((), joined) = cost(|| {
         for thousand in 0..PEOPLE / 1_000 {
-            let buyers = (thousand * 1_000..(thousand + 1) * 1_000)
-                .map(buyer)
-                .collect();
+            let buyers = (thousand * 1_000..(thousand + 1) * 1_000).map(buyer).collect();
             drop(apply(
                 &mut lobby,
                 1_000,
@@ -253,13 +250,7 @@ fn an_event_of_70_000_seats_takes_at_most_8_mib_and_a_waiting_buyer_128_bytes() 
             ));
         }
     });
-    eprintln!(
-        "    waiting room {:>9} bytes per buyer",
-        joined as u64 / PEOPLE
-    );
+    eprintln!("    waiting room {:>9} bytes per buyer", joined as u64 / PEOPLE);
 
-    assert!(
-        joined <= BUYER_BYTES_MAX * PEOPLE as usize,
-        "{joined} bytes"
-    );
+    assert!(joined <= BUYER_BYTES_MAX * PEOPLE as usize, "{joined} bytes");
 }

@@ -110,10 +110,7 @@ struct ModelOrder {
 
 impl ModelOrder {
     fn has_seats(&self) -> bool {
-        !matches!(
-            self.state,
-            State::Refunding | State::Refunded | State::Closed(_)
-        )
+        !matches!(self.state, State::Refunding | State::Refunded | State::Closed(_))
     }
 
     fn seat_count(&self) -> u16 {
@@ -172,9 +169,7 @@ impl Model {
         }
         let standing_left = STANDING - self.standing_taken();
         if u32::from(standing) > standing_left {
-            return Err(Rejection::NotEnoughSeats {
-                left: standing_left,
-            });
+            return Err(Rejection::NotEnoughSeats { left: standing_left });
         }
         let (seats, until) = (seats.to_vec(), self.now + HOLD_MS);
         self.orders.insert(
@@ -291,12 +286,8 @@ impl Model {
     fn tick(&mut self) {
         for order in self.orders.values_mut() {
             match order.state {
-                State::Held if self.now >= order.until => {
-                    order.state = State::Closed(CloseReason::Expired)
-                }
-                State::Paying { deadline, .. } if self.now >= deadline => {
-                    order.state = State::Cancelling
-                }
+                State::Held if self.now >= order.until => order.state = State::Closed(CloseReason::Expired),
+                State::Paying { deadline, .. } if self.now >= deadline => order.state = State::Cancelling,
                 _ => {}
             }
         }
@@ -390,12 +381,8 @@ fn command(op: &Op) -> Command {
             attempt: *attempt,
             opened_s: None,
             result: match result {
-                0 | 1 => PaymentResult::Done {
-                    reference: "r".into(),
-                },
-                2 => PaymentResult::Refused {
-                    reason: "no".into(),
-                },
+                0 | 1 => PaymentResult::Done { reference: "r".into() },
+                2 => PaymentResult::Refused { reason: "no".into() },
                 _ => PaymentResult::Unknown,
             },
         },
@@ -439,10 +426,7 @@ fn agree(ledger: &Ledger, model: &Model) {
             section: SectionNo(1),
         })
         .unwrap();
-    assert_eq!(
-        standing.counts().available,
-        STANDING - model.standing_taken()
-    );
+    assert_eq!(standing.counts().available, STANDING - model.standing_taken());
     for buyer in 0..3 {
         assert_eq!(
             ledger.buyer(EVENT, buyer_id(buyer)).seats,

@@ -85,12 +85,9 @@ impl Provider {
         let result = if done {
             done_result()
         } else {
-            PaymentResult::Refused {
-                reason: "no".into(),
-            }
+            PaymentResult::Refused { reason: "no".into() }
         };
-        self.notifications
-            .push((due.step, due.attempt, result.clone()));
+        self.notifications.push((due.step, due.attempt, result.clone()));
         result
     }
 }
@@ -146,11 +143,7 @@ impl History {
             13 => self.confirm_at_bank(),
             14 => {
                 let (order, buyer, proof) = (id(), buyer("ann"), String::new());
-                self.apply_if_new(Command::ResumePayment {
-                    order,
-                    buyer,
-                    proof,
-                })
+                self.apply_if_new(Command::ResumePayment { order, buyer, proof })
             }
             15 => {
                 let (order, buyer) = (id(), buyer("ann"));
@@ -260,10 +253,7 @@ impl History {
     }
 
     fn phase(&self) -> Option<OrderPhase> {
-        self.world
-            .shard(ShardId(1))
-            .order(id())
-            .map(|order| order.phase())
+        self.world.shard(ShardId(1)).order(id()).map(|order| order.phase())
     }
 
     fn check_safety(&self) {
@@ -293,18 +283,13 @@ impl History {
         assert!(self.pending().is_none(), "pending: {:?}", self.pending());
         let paid = self.phase() == Some(OrderPhase::Paid);
         let ends = [None, Some(OrderPhase::Paid), Some(OrderPhase::Refunded)];
-        assert!(
-            ends.contains(&self.phase()),
-            "not final: {:?}",
-            self.phase()
-        );
+        assert!(ends.contains(&self.phase()), "not final: {:?}", self.phase());
         assert_eq!(
             self.provider.captures - self.provider.refunds,
             u32::from(paid),
             "captured money kept"
         );
-        let outstanding =
-            |account: &&Account| account.authorized && !account.cancelled && !account.captured;
+        let outstanding = |account: &&Account| account.authorized && !account.cancelled && !account.captured;
         assert_eq!(
             self.provider.accounts.iter().filter(outstanding).count(),
             0,
@@ -348,9 +333,7 @@ fn beginning() -> History {
         office: None,
         source: SourceId::NONE,
     };
-    world
-        .apply(ShardId(1), &Command::OpenOrder(Box::new(open)))
-        .unwrap();
+    world.apply(ShardId(1), &Command::OpenOrder(Box::new(open))).unwrap();
     let mut history = History {
         world,
         provider: Provider::default(),
@@ -405,23 +388,15 @@ fn a_success_counts_as_recorded_once_it_is_and_no_other_answer_ever_does() {
     history.call(false, true);
     assert!(recorded(&history, PaymentStep::Authorize, &done));
     assert!(recorded(&history, PaymentStep::Capture, &done));
-    assert!(!recorded(
-        &history,
-        PaymentStep::Capture,
-        &PaymentResult::Unknown
-    ));
+    assert!(!recorded(&history, PaymentStep::Capture, &PaymentResult::Unknown));
 
     let mut cancelled = beginning();
     cancelled.call(false, false);
     cancelled.world.now.0 += 600_000;
     cancelled.apply(Command::Tick);
     cancelled.call(false, true);
-    let late =
-        "a late authorization of an ended order must be recorded, because it has to be cancelled";
-    assert!(
-        !recorded(&cancelled, PaymentStep::Authorize, &done),
-        "{late}"
-    );
+    let late = "a late authorization of an ended order must be recorded, because it has to be cancelled";
+    assert!(!recorded(&cancelled, PaymentStep::Authorize, &done), "{late}");
 }
 
 #[test]

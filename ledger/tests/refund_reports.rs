@@ -63,10 +63,7 @@ fn books_of(world: &World) -> Books {
 
 /// The reports about all refunds, and the sum of those that do not fail.
 fn reports(ledger: &Ledger, rng: &Rng) -> (Vec<ReportedRefund>, u64) {
-    let sent = ledger
-        .payments_due(10)
-        .into_iter()
-        .filter(|_| !rng.one_in(3));
+    let sent = ledger.payments_due(10).into_iter().filter(|_| !rng.one_in(3));
     let own = sent.map(|due| own_refund(&due, &due.attempt.to_string(), RefundStatus::Pending));
     let in_dashboard = (0..rng.below(4)).map(|number| {
         let amount = Money(rng.one_of(&[5, 20, 45, 50, 70, 120]));
@@ -155,10 +152,7 @@ fn a_claim_that_is_made_again_has_another_idempotency_key() {
     }
     let key_with = |entropy| {
         let (mut world, order) = (story.world.clone(), order("o1"));
-        let stamp = Stamp {
-            at: world.now,
-            entropy,
-        };
+        let stamp = Stamp { at: world.now, entropy };
         let refunded = world.apply_at(order.home(), stamp, &Command::StartRefund { order });
         refunded.expect("a paid order");
         world.shards[0].payments_due(1)[0].request

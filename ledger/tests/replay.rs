@@ -14,11 +14,7 @@ use crate::lossy_run::{Run, SHARDS};
 const QUEUED: EventId = EventId(0xbeef);
 
 fn queued_event() -> EventPlan {
-    let mut event = plan::event(
-        (1..=SHARDS)
-            .map(|shard| plan::seated(shard, 3, 5, 20))
-            .collect(),
-    );
+    let mut event = plan::event((1..=SHARDS).map(|shard| plan::seated(shard, 3, 5, 20)).collect());
     event.event = QUEUED;
     event.rules.sale = Sale::Scheduled;
     event.rules.opens_at = Timestamp(5_000);
@@ -44,9 +40,7 @@ fn played(seed: u64) -> Run {
     for _ in 0..150 {
         match run.rng.below(6) {
             0 => {
-                let buyers = (0..3)
-                    .map(|_| BuyerId(u128::from(run.rng.next() % 40)))
-                    .collect();
+                let buyers = (0..3).map(|_| BuyerId(u128::from(run.rng.next() % 40))).collect();
                 run.world
                     .apply(
                         ShardId(2),
@@ -107,11 +101,7 @@ fn the_same_commands_give_the_same_answers_and_digest_also_through_snapshots_any
             let mut straight = fresh(seed, shard);
             let mut by_snapshots = fresh(seed, shard);
             for (number, (_, stamp, command, outcome)) in mine.iter().enumerate() {
-                assert_eq!(
-                    straight.apply(*stamp, command),
-                    *outcome,
-                    "seed {seed}: {command:?}"
-                );
+                assert_eq!(straight.apply(*stamp, command), *outcome, "seed {seed}: {command:?}");
                 if (number + seed as usize).is_multiple_of(7) {
                     by_snapshots = restored(&by_snapshots);
                 }

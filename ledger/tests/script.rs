@@ -48,11 +48,7 @@ fn every_script_gets_the_expected_answers() {
     let mut wrong = String::new();
     for file in files {
         let text = std::fs::read_to_string(&file).unwrap();
-        let written = run_script(
-            &text,
-            &mut wrong,
-            &file.file_name().unwrap().to_string_lossy(),
-        );
+        let written = run_script(&text, &mut wrong, &file.file_name().unwrap().to_string_lossy());
         if std::env::var("LEDGER_SCRIPTS").as_deref() == Ok("write") {
             std::fs::write(&file, written).unwrap();
         }
@@ -69,11 +65,7 @@ fn planted_bugs_of_areas_are_detected() {
         include_str!("scripts/81_tiers_and_hidden_areas.txt"),
         include_str!("scripts/82_extras.txt"),
     ];
-    let bugs = [
-        Bug::PassMissesADay,
-        Bug::EndedTierSells,
-        Bug::ExtraLiftsLimit,
-    ];
+    let bugs = [Bug::PassMissesADay, Bug::EndedTierSells, Bug::ExtraLiftsLimit];
     test_ledger::seeds::assert_detected(&bugs, 3, |number| {
         let passes = || {
             let mut wrong = String::new();
@@ -106,16 +98,12 @@ fn run_at(version: u16, text: &str, wrong: &mut String, file: &str) -> String {
         let code = line.split('#').next().unwrap_or("");
         let prefix = code.split_once(": ");
         let only = prefix.and_then(|(prefix, _)| prefix.parse::<u16>().ok());
-        if code.trim().is_empty()
-            || code.starts_with("versions ")
-            || only.is_some_and(|it| it != version)
-        {
+        if code.trim().is_empty() || code.starts_with("versions ") || only.is_some_and(|it| it != version) {
             writeln!(written, "{line}").unwrap();
             continue;
         }
         let (command, expected) = code.split_once("->").unwrap_or((code, ""));
-        let answer =
-            story.run(command.trim_start_matches(|it: char| it.is_ascii_digit() || it == ':'));
+        let answer = story.run(command.trim_start_matches(|it: char| it.is_ascii_digit() || it == ':'));
         story.world.through_a_snapshot();
         if answer != expected.trim() {
             writeln!(
@@ -205,21 +193,14 @@ fn time(at: Timestamp) -> String {
 }
 
 fn all_the_same(outcomes: Vec<Outcome>) -> String {
-    assert!(
-        outcomes.windows(2).all(|pair| pair[0] == pair[1]),
-        "{outcomes:?}"
-    );
+    assert!(outcomes.windows(2).all(|pair| pair[0] == pair[1]), "{outcomes:?}");
     answer(outcomes[0].clone())
 }
 
 fn seats(leg: &HeldLeg) -> String {
     match &leg.seats {
         LegSeats::Numbered(seats) => {
-            let seats: Vec<String> = seats
-                .as_slice()
-                .iter()
-                .map(|seat| seat.0.to_string())
-                .collect();
+            let seats: Vec<String> = seats.as_slice().iter().map(|seat| seat.0.to_string()).collect();
             format!("s{}:{}", leg.section.0, seats.join(","))
         }
         LegSeats::Standing(count) => format!("s{}*{count}", leg.section.0),

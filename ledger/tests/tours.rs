@@ -80,10 +80,8 @@ impl Scenario for TourSale {
         Self::check_paused_turns(&before, after);
         self.check_shares(&before, after);
         self.check_limits();
-        if let (
-            Command::JoinWithCodes { event, joins, .. },
-            Ok(Acceptance::QueueJoined { indexes }),
-        ) = (&command, &outcome)
+        if let (Command::JoinWithCodes { event, joins, .. }, Ok(Acceptance::QueueJoined { indexes })) =
+            (&command, &outcome)
         {
             self.check_codes(&before, *event, joins, indexes);
         }
@@ -150,10 +148,8 @@ impl TourSale {
     fn prepare(&mut self, shard: ShardId, command: &Command) -> Option<()> {
         let (order, claimant) = match command {
             Command::OpenOrder(open) if open.office.is_none() => {
-                self.phases
-                    .insert(open.order, QueuePass::phase_of(open.pass));
-                self.replaced
-                    .extend(open.instead_of.map(|it| (open.order, it)));
+                self.phases.insert(open.order, QueuePass::phase_of(open.pass));
+                self.replaced.extend(open.instead_of.map(|it| (open.order, it)));
                 return None;
             }
             Command::AcceptTickets { tickets, buyer } => {
@@ -165,9 +161,7 @@ impl TourSale {
                 return None;
             }
             Command::ChangeBuyer(change) => (change.order, Claimant::Person(change.to)),
-            Command::StartPayment {
-                order, instrument, ..
-            } => (*order, Claimant::Card((*instrument)?)),
+            Command::StartPayment { order, instrument, .. } => (*order, Claimant::Card((*instrument)?)),
             _ => return None,
         };
         let event = self.world.shard(shard).order(order)?.event;
@@ -269,12 +263,10 @@ impl TourSale {
             let counts = |of: &Ledger| of.seats().section(key).unwrap().counts();
             let percent = u32::from(phase.rules.phase().unwrap().ceiling_percent);
             let earlier = before.seats().legs().into_iter();
-            let earlier = earlier.filter(|it| {
-                it.section == section && self.replaced.get(&leg.key.order) == Some(&it.key.order)
-            });
+            let earlier =
+                earlier.filter(|it| it.section == section && self.replaced.get(&leg.key.order) == Some(&it.key.order));
             let returning: u32 = earlier.map(|it| u32::from(it.seats.count())).sum();
-            let allowed =
-                (taken(counts(before)) + returning).max(counts(after).capacity() * percent / 100);
+            let allowed = (taken(counts(before)) + returning).max(counts(after).capacity() * percent / 100);
             assert!(taken(counts(after)) <= allowed, "{leg:?} exceeds the share");
         }
     }
@@ -302,18 +294,11 @@ impl TourSale {
     }
 
     /// A code admits one person, and refuses only the others who use it.
-    fn check_codes(
-        &mut self,
-        before: &Ledger,
-        event: EventId,
-        joins: &[(BuyerId, u64)],
-        indexes: &[u64],
-    ) {
+    fn check_codes(&mut self, before: &Ledger, event: EventId, joins: &[(BuyerId, u64)], indexes: &[u64]) {
         let roster = before.waiting_room(event).unwrap().roster();
         let mut joined: BTreeSet<_> = roster.iter().collect();
         for ((buyer, code), index) in joins.iter().zip(indexes) {
-            let is_refused = !joined.contains(buyer)
-                && self.holders.entry((event, *code)).or_insert(*buyer) != buyer;
+            let is_refused = !joined.contains(buyer) && self.holders.entry((event, *code)).or_insert(*buyer) != buyer;
             assert_eq!(
                 *index == JoinRefusal::CodeUsed.to_number(),
                 is_refused,
@@ -347,11 +332,7 @@ impl TourSale {
             let mut available = 0;
             // A phase whose nights are all paused keeps counting their seats.
             let is_any_open = self.nights().any(|it| it.rules.sale == Sale::Open);
-            let counted = if is_any_open {
-                Sale::Open
-            } else {
-                Sale::Paused
-            };
+            let counted = if is_any_open { Sale::Open } else { Sale::Paused };
             for night in self.nights().filter(|it| it.rules.sale == counted) {
                 let shards = self.world.shards.iter();
                 for section in shards.flat_map(|it| it.seats().sections(night.event)) {
@@ -360,10 +341,7 @@ impl TourSale {
                 }
             }
             let shard = self.world.shard(phase.rules.waiting_room_shard);
-            let status = shard
-                .waiting_room(phase.event)
-                .unwrap()
-                .status(&phase.rules);
+            let status = shard.waiting_room(phase.event).unwrap().status(&phase.rules);
             assert_eq!(status.available, u64::from(available), "{:?}", phase.event);
         }
         Some(())

@@ -11,10 +11,7 @@ pub mod facts;
 pub mod snapshot;
 pub mod wire;
 
-pub use convert::{
-    close_reason, close_reason_number, decode_command, decode_outcome, encode_command,
-    encode_outcome,
-};
+pub use convert::{close_reason, close_reason_number, decode_command, decode_outcome, encode_command, encode_outcome};
 pub use error::DecodeError;
 
 /// Generated from `proto/usher/v1/*.proto`.

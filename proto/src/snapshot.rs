@@ -40,11 +40,7 @@ pub fn save(ledger: &Ledger) -> Vec<Bytes> {
     let mut parts = ledger.parts();
     let head = parts.next().expect("the first part is the head");
     let mut encoded = vec![Bytes::new()];
-    encoded.extend(
-        (1..)
-            .zip(parts)
-            .map(|(index, part)| encode(&part, index, 0)),
-    );
+    encoded.extend((1..).zip(parts).map(|(index, part)| encode(&part, index, 0)));
     encoded[0] = encode(&head, 0, encoded.len());
     encoded
 }
@@ -72,10 +68,7 @@ pub fn restore(shard: ShardId, parts: &[Bytes]) -> Result<Ledger, (usize, Snapsh
 }
 
 /// [`restore`] with only one part in memory at a time.
-pub fn restore_from(
-    shard: ShardId,
-    parts: impl Iterator<Item = Bytes>,
-) -> Result<Ledger, (usize, SnapshotError)> {
+pub fn restore_from(shard: ShardId, parts: impl Iterator<Item = Bytes>) -> Result<Ledger, (usize, SnapshotError)> {
     let mut parts = parts.peekable();
     let expected = read_head(shard, parts.peek())?;
     // These variables record where and why decoding stopped.
@@ -83,9 +76,7 @@ pub fn restore_from(
     let mut undecodable = None;
     let decoded = parts.enumerate().map_while(|(index, bytes)| {
         at = index;
-        decode(index, &bytes)
-            .map_err(|error| undecodable = Some(error))
-            .ok()
+        decode(index, &bytes).map_err(|error| undecodable = Some(error)).ok()
     });
     let ledger = Ledger::from_parts(decoded);
     match (undecodable, ledger) {

@@ -120,9 +120,7 @@ fn hashes(shards: [&Ledger; 2]) -> Vec<[u8; 32]> {
 
 #[test]
 fn a_cluster_whose_version_was_not_raised_decides_as_the_release_before() {
-    for recorded in [
-        VERSION_1, VERSION_3, VERSION_4, VERSION_5, VERSION_6, VERSION_7,
-    ] {
+    for recorded in [VERSION_1, VERSION_3, VERSION_4, VERSION_5, VERSION_6, VERSION_7] {
         let (steps, expected) = recorded.read();
         let mut shards = [Ledger::new(ShardId(1)), Ledger::new(ShardId(2))];
         let index = |shard: ShardId| usize::from(shard.0) - 1;
@@ -132,11 +130,7 @@ fn a_cluster_whose_version_was_not_raised_decides_as_the_release_before() {
                 Step::Apply(entry) => {
                     let (shard, stamp, command, expected) = *entry;
                     let outcome = shards[index(shard)].apply(stamp, &command);
-                    assert_eq!(
-                        outcome, expected,
-                        "{}, {number}: {command:?}",
-                        recorded.file
-                    );
+                    assert_eq!(outcome, expected, "{}, {number}: {command:?}", recorded.file);
                 }
                 Step::Copy(CopyStep::Keep(shard)) => copy = Some(shards[index(shard)].clone()),
                 Step::Copy(CopyStep::Continue) => {
@@ -171,10 +165,7 @@ fn record() {
         file.push(shard.0 as u8 - 1);
         file.extend(stamp.at.0.to_be_bytes());
         file.extend(stamp.entropy);
-        for text in [
-            proto::encode_command(command),
-            proto::encode_outcome(outcome),
-        ] {
+        for text in [proto::encode_command(command), proto::encode_outcome(outcome)] {
             file.extend((text.len() as u32).to_be_bytes());
             file.extend(text);
         }

@@ -48,12 +48,7 @@ const LIMITS: [(&str, Rejection); 11] = [
     ("JoinQueue", Rejection::QueueFull),
     ("JoinUnverified", Rejection::QueueFull),
     ("OpenOrder", Rejection::Overloaded),
-    (
-        "OpenOrder",
-        Rejection::AreaNotOnSale {
-            section: SectionNo(3),
-        },
-    ),
+    ("OpenOrder", Rejection::AreaNotOnSale { section: SectionNo(3) }),
     ("MoveTickets", Rejection::RefundsMax),
     ("RecordReturned", Rejection::RefundsMax),
     ("RecordPayment", Rejection::Overloaded),
@@ -72,10 +67,7 @@ fn every_command_in_any_sequence_keeps_the_ledger_whole() {
     missing.extend(COMMANDS.iter().map(|name| (*name, None)));
     missing.extend(LIMITS.map(|(name, why)| (name, Some(why))));
     let (mut sequences, mut commands) = (0, 0);
-    while sequences < SEQUENCES.0
-        || (sequences < SEQUENCES.1 && !missing.is_empty())
-        || began.elapsed() < length
-    {
+    while sequences < SEQUENCES.0 || (sequences < SEQUENCES.1 && !missing.is_empty()) || began.elapsed() < length {
         let seed = first + sequences;
         probes::use_small_limits(!seed.is_multiple_of(4));
         let version = version::NEWEST - u16::from(seed.is_multiple_of(5));

@@ -17,9 +17,7 @@ use crate::examples::areas;
 use crate::examples::commands::{self, EVENT, outcomes};
 use crate::examples::exchanges::{parts_with_exchanges, parts_with_line_terms, parts_with_losses};
 use crate::examples::facts::changes;
-use crate::examples::journal::{
-    parts_with_journal, parts_with_refund_reports, parts_with_suspensions,
-};
+use crate::examples::journal::{parts_with_journal, parts_with_refund_reports, parts_with_suspensions};
 use crate::examples::refunds;
 use crate::examples::rollbacks::parts_with_rollbacks;
 use crate::examples::snapshots::*;
@@ -109,9 +107,7 @@ const WITHOUT_EXAMPLE: &[&str] = &["claim_homes", "exchange_tickets", "closed_si
 fn without_example<'a>(schema: &'a str, message: &str, examples: &[impl Debug]) -> Vec<&'a str> {
     let variant = |example| {
         let text = format!("{example:?}").to_lowercase();
-        text.chars()
-            .take_while(char::is_ascii_alphanumeric)
-            .collect()
+        text.chars().take_while(char::is_ascii_alphanumeric).collect()
     };
     let variants: Vec<String> = examples.iter().map(variant).collect();
     let lines = schema.lines().skip_while(|line| *line != message);
@@ -212,8 +208,7 @@ fn the_golden_slice_is_decoded_and_encoded_as_before() {
 fn regenerate() {
     let write = |name: &str, bytes: &[u8]| {
         let path = path(name);
-        std::fs::create_dir_all(path.parent().expect("the path has a parent"))
-            .expect("the directory is writable");
+        std::fs::create_dir_all(path.parent().expect("the path has a parent")).expect("the directory is writable");
         std::fs::write(path, bytes).expect("the directory is writable");
     };
     for (name, command) in commands() {

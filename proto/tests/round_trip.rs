@@ -40,16 +40,13 @@ fn want() -> impl Strategy<Value = Want> {
             section: SectionNo(section),
             count
         }),
-        (
-            prop::collection::vec(any::<u16>(), 0..9),
-            any::<u8>(),
-            any::<bool>()
-        )
-            .prop_map(|(sections, count, accessible)| Want::Best {
+        (prop::collection::vec(any::<u16>(), 0..9), any::<u8>(), any::<bool>()).prop_map(
+            |(sections, count, accessible)| Want::Best {
                 sections: sections.into_iter().map(SectionNo).collect(),
                 count,
                 accessible,
-            }),
+            }
+        ),
     ]
 }
 
@@ -58,20 +55,15 @@ fn held() -> impl Strategy<Value = HeldLeg> {
         seats().prop_map(LegSeats::Numbered),
         any::<u8>().prop_map(LegSeats::Standing)
     ];
-    (
-        any::<u8>(),
-        any::<u16>(),
-        places,
-        any::<u64>(),
-        any::<u64>(),
-    )
-        .prop_map(|(leg, section, places, generation, price_each)| HeldLeg {
+    (any::<u8>(), any::<u16>(), places, any::<u64>(), any::<u64>()).prop_map(
+        |(leg, section, places, generation, price_each)| HeldLeg {
             leg,
             section: SectionNo(section),
             seats: places,
             generation: HoldGeneration(generation),
             price_each: Money(price_each),
-        })
+        },
+    )
 }
 
 fn why() -> impl Strategy<Value = CloseReason> {
@@ -103,10 +95,7 @@ fn rules() -> impl Strategy<Value = EventRules> {
             admit_per_minute,
             verify_at_turn: false,
             draw: match admit_per_minute % 3 {
-                0 => DrawRules::Secret {
-                    secret,
-                    public_value,
-                },
+                0 => DrawRules::Secret { secret, public_value },
                 number => DrawRules::Public {
                     beacon: Beacon::ALL[number as usize - 1],
                     pseudonym_key: secret,
@@ -122,14 +111,7 @@ fn rules() -> impl Strategy<Value = EventRules> {
         prop::collection::vec(any::<u16>(), 0..4),
     )
         .prop_map(
-            |(
-                sale,
-                (opens_at, hold_ms, order_max, buyer_max, currency, room),
-                later,
-                queue,
-                vouchers,
-                standby,
-            )| {
+            |(sale, (opens_at, hold_ms, order_max, buyer_max, currency, room), later, queue, vouchers, standby)| {
                 EventRules {
                     tour: None,
                     bank_transfer: None,
@@ -182,22 +164,20 @@ fn voucher() -> impl Strategy<Value = Voucher> {
     let times = (prop::option::of(time()), prop::option::of(time()));
     let limits = any::<(u16, String, u32, u16)>();
     (codes, discount, limits, numbers(), numbers(), times).prop_map(
-        |(codes, discount, (number, name, all, each), sections, seats, (opens_at, ends_at))| {
-            Voucher {
-                number,
-                name,
-                codes,
-                discount,
-                sections: sections.into_iter().map(SectionNo).collect(),
-                seats: vec![KeptSeats {
-                    section: SectionNo(number),
-                    seats: seats.into_iter().map(SeatNo).collect(),
-                }],
-                tickets_max: all,
-                tickets_each_max: each,
-                opens_at,
-                ends_at,
-            }
+        |(codes, discount, (number, name, all, each), sections, seats, (opens_at, ends_at))| Voucher {
+            number,
+            name,
+            codes,
+            discount,
+            sections: sections.into_iter().map(SectionNo).collect(),
+            seats: vec![KeptSeats {
+                section: SectionNo(number),
+                seats: seats.into_iter().map(SeatNo).collect(),
+            }],
+            tickets_max: all,
+            tickets_each_max: each,
+            opens_at,
+            ends_at,
         },
     )
 }
@@ -221,21 +201,16 @@ fn plan() -> impl Strategy<Value = EventPlan> {
         any::<u32>().prop_map(|capacity| Layout::Standing { capacity }),
     ];
     let type_prices = prop::collection::vec(any::<u64>().prop_map(Money), 0..3);
-    let section = (
-        any::<u16>(),
-        layout,
-        any::<u64>(),
-        any::<u16>(),
-        type_prices,
-    )
-        .prop_map(|(shard, layout, price, tier, type_prices)| SectionPlan {
+    let section = (any::<u16>(), layout, any::<u64>(), any::<u16>(), type_prices).prop_map(
+        |(shard, layout, price, tier, type_prices)| SectionPlan {
             shard: ShardId(shard),
             layout,
             price: Money(price),
             tier,
             type_prices,
             area: None,
-        });
+        },
+    );
     (
         any::<u128>(),
         any::<u64>(),
@@ -251,16 +226,14 @@ fn plan() -> impl Strategy<Value = EventPlan> {
 }
 
 fn hold() -> impl Strategy<Value = HoldLeg> {
-    (leg_key(), any::<(u128, u128, u64)>(), want()).prop_map(
-        |(leg, (event, buyer, until), want)| HoldLeg {
-            leg,
-            event: EventId(event),
-            buyer: BuyerId(buyer),
-            want,
-            until: Timestamp(until),
-            phase: 0,
-        },
-    )
+    (leg_key(), any::<(u128, u128, u64)>(), want()).prop_map(|(leg, (event, buyer, until), want)| HoldLeg {
+        leg,
+        event: EventId(event),
+        buyer: BuyerId(buyer),
+        want,
+        until: Timestamp(until),
+        phase: 0,
+    })
 }
 
 fn message() -> impl Strategy<Value = Message> {
@@ -286,27 +259,22 @@ fn message() -> impl Strategy<Value = Message> {
             until: Timestamp(until)
         }),
         leg_key().prop_map(|leg| Message::Sell { leg }),
-        (
-            leg_key(),
-            prop::collection::vec(any::<u128>().prop_map(TicketId), 0..5)
-        )
+        (leg_key(), prop::collection::vec(any::<u128>().prop_map(TicketId), 0..5))
             .prop_map(|(leg, tickets)| Message::LegSold { leg, tickets }),
         leg_key().prop_map(|leg| Message::Release { leg }),
         (leg_key(), any::<u64>()).prop_map(|(leg, until)| Message::Extend {
             leg,
             until: Timestamp(until)
         }),
-        any::<(u128, u32, u32, u32, u32)>().prop_map(
-            |(event, available, held, count, choosing_ms)| Message::Stock {
-                event: EventId(event),
-                available,
-                held,
-                first_orders: FirstOrders {
-                    count,
-                    choosing_ms: choosing_ms.into(),
-                },
-            }
-        ),
+        any::<(u128, u32, u32, u32, u32)>().prop_map(|(event, available, held, count, choosing_ms)| Message::Stock {
+            event: EventId(event),
+            available,
+            held,
+            first_orders: FirstOrders {
+                count,
+                choosing_ms: choosing_ms.into(),
+            },
+        }),
     ]
 }
 
@@ -376,23 +344,21 @@ fn command() -> impl Strategy<Value = Command> {
         any::<Option<u128>>(),
         any::<Option<(u16, u32)>>(),
     )
-        .prop_map(
-            |((order, event, buyer), pass, legs, earlier, code)| OpenOrder {
-                order: OrderId(order),
-                event: EventId(event),
-                buyer: BuyerId(buyer),
-                pass,
-                legs,
-                instead_of: earlier.map(OrderId),
-                voucher: code.map(|(voucher, single)| VoucherCode { voucher, single }),
-                office: code.map(|(_, until)| OfficeOrder {
-                    until: Timestamp(until.into()),
-                    types: until.to_be_bytes().into(),
-                    complimentary: PlaceMask(until.into()),
-                }),
-                source: SourceId(code.map_or(0, |(_, single)| single)),
-            },
-        );
+        .prop_map(|((order, event, buyer), pass, legs, earlier, code)| OpenOrder {
+            order: OrderId(order),
+            event: EventId(event),
+            buyer: BuyerId(buyer),
+            pass,
+            legs,
+            instead_of: earlier.map(OrderId),
+            voucher: code.map(|(voucher, single)| VoucherCode { voucher, single }),
+            office: code.map(|(_, until)| OfficeOrder {
+                until: Timestamp(until.into()),
+                types: until.to_be_bytes().into(),
+                complimentary: PlaceMask(until.into()),
+            }),
+            source: SourceId(code.map_or(0, |(_, single)| single)),
+        });
     let step = prop::sample::select(vec![
         PaymentStep::Authorize,
         PaymentStep::Capture,
@@ -439,15 +405,15 @@ fn command() -> impl Strategy<Value = Command> {
                 price: (buyer % 3 == 0).then_some(Money(order as u64)),
             }
         }),
-        (any::<(u128, u8, Option<u32>)>(), step, result()).prop_map(
-            |((order, attempt, opened_s), step, result)| Command::RecordPayment {
+        (any::<(u128, u8, Option<u32>)>(), step, result()).prop_map(|((order, attempt, opened_s), step, result)| {
+            Command::RecordPayment {
                 order: OrderId(order),
                 step,
                 attempt,
                 opened_s,
                 result,
             }
-        ),
+        }),
         any::<(u128, u128, String)>().prop_map(|(order, buyer, proof)| Command::ResumePayment {
             order: OrderId(order),
             buyer: BuyerId(buyer),
@@ -463,16 +429,14 @@ fn command() -> impl Strategy<Value = Command> {
                 tickets: tickets.into_iter().map(TicketId).collect(),
             }
         }),
-        (any::<[u128; 2]>(), prop::collection::vec(any::<u8>(), 0..4)).prop_map(
-            |([order, buyer], types)| Command::SetTicketTypes {
+        (any::<[u128; 2]>(), prop::collection::vec(any::<u8>(), 0..4)).prop_map(|([order, buyer], types)| {
+            Command::SetTicketTypes {
                 order: OrderId(order),
                 buyer: BuyerId(buyer),
                 types,
             }
-        ),
-        any::<u128>().prop_map(|order| Command::SendTickets {
-            order: OrderId(order)
         }),
+        any::<u128>().prop_map(|order| Command::SendTickets { order: OrderId(order) }),
         prop::collection::vec(any::<(u128, bool)>(), 0..3).prop_map(|results| {
             let result = |(order, is_sent)| MailResult {
                 order: OrderId(order),
@@ -498,31 +462,24 @@ fn command() -> impl Strategy<Value = Command> {
             }
         ),
         refund_report().prop_map(|report| Command::RecordRefunds(Box::new(report))),
-        (any::<(u128, u8, u32, u8)>(), result()).prop_map(
-            |((order, attempt, opened_s, failures), result)| Command::RecordRefund {
+        (any::<(u128, u8, u32, u8)>(), result()).prop_map(|((order, attempt, opened_s, failures), result)| {
+            Command::RecordRefund {
                 order: OrderId(order),
                 attempt,
                 opened_s,
                 failures,
                 result,
             }
-        ),
-        any::<u128>().prop_map(|order| Command::SettleRefunds {
-            order: OrderId(order)
         }),
-        any::<u128>().prop_map(|order| Command::StartRefund {
-            order: OrderId(order)
-        }),
-        (
-            any::<u16>(),
-            any::<u64>(),
-            prop::collection::vec(message(), 0..4)
-        )
-            .prop_map(|(from, first, messages)| Command::Deliver {
+        any::<u128>().prop_map(|order| Command::SettleRefunds { order: OrderId(order) }),
+        any::<u128>().prop_map(|order| Command::StartRefund { order: OrderId(order) }),
+        (any::<u16>(), any::<u64>(), prop::collection::vec(message(), 0..4)).prop_map(|(from, first, messages)| {
+            Command::Deliver {
                 from: ShardId(from),
                 first,
-                messages
-            }),
+                messages,
+            }
+        }),
         any::<(u16, u64)>().prop_map(|(to, through)| Command::Acknowledge {
             to: ShardId(to),
             through
@@ -536,9 +493,7 @@ fn command() -> impl Strategy<Value = Command> {
         Just(Command::ExtendHolds),
         Just(Command::ResetClock),
         any::<u16>().prop_map(|version| Command::SetVersion { version }),
-        any::<u128>().prop_map(|event| Command::RemoveEvent {
-            event: EventId(event)
-        }),
+        any::<u128>().prop_map(|event| Command::RemoveEvent { event: EventId(event) }),
     ]
 }
 
@@ -609,9 +564,7 @@ fn rejection() -> impl Strategy<Value = Rejection> {
             until: Timestamp(until)
         }),
         any::<u16>().prop_map(|left| Rejection::InstrumentSeatsMax { left }),
-        any::<u64>().prop_map(|price| Rejection::PriceChanged {
-            price: Money(price)
-        }),
+        any::<u64>().prop_map(|price| Rejection::PriceChanged { price: Money(price) }),
     ]
 }
 
@@ -632,8 +585,7 @@ fn acceptance() -> impl Strategy<Value = Acceptance> {
     ];
     prop_oneof![
         Just(Acceptance::EventInstalled),
-        prop::collection::vec(any::<u64>(), 0..9)
-            .prop_map(|indexes| Acceptance::QueueJoined { indexes }),
+        prop::collection::vec(any::<u64>(), 0..9).prop_map(|indexes| Acceptance::QueueJoined { indexes }),
         any::<u64>().prop_map(|until| Acceptance::OrderOpened {
             until: Timestamp(until)
         }),

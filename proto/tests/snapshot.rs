@@ -185,18 +185,14 @@ fn a_large_waiting_room_is_split_into_small_parts_with_16_bytes_per_person() {
             buyers,
             mailboxes: Vec::new(),
         };
-        world
-            .apply(ShardId(1), &join)
-            .expect("the waiting room is not full");
+        world.apply(ShardId(1), &join).expect("the waiting room is not full");
     }
     let parts = save(&world.shards[0]);
     let total: usize = parts.iter().map(Bytes::len).sum();
     assert!(total < 60_000 * 17, "{total} bytes");
     assert!(parts.iter().all(|part| part.len() <= 64 << 10));
     let restored = save_and_restore(&world.shards[0]);
-    let room = restored
-        .waiting_room(EVENT)
-        .expect("the shard keeps the waiting room");
+    let room = restored.waiting_room(EVENT).expect("the shard keeps the waiting room");
     assert_eq!(room.roster(), people);
 }
 
@@ -265,8 +261,5 @@ fn a_flipped_bit_never_causes_a_panic() {
             }
         }
     }
-    assert!(
-        refused > 0 && restored > 0,
-        "{refused} refused, {restored} restored"
-    );
+    assert!(refused > 0 && restored > 0, "{refused} refused, {restored} restored");
 }

@@ -104,9 +104,7 @@ impl Admission {
     pub(crate) fn is_new(&self, groups: &[Arc<Group>]) -> bool {
         !self.was_called.load(Ordering::Relaxed)
             && !self.needs_id()
-            && groups
-                .iter()
-                .all(|group| group.raft.voter_ids().next().is_none())
+            && groups.iter().all(|group| group.raft.voter_ids().next().is_none())
     }
 
     /// Admits this node as a first member, unless it may be giving up its id.
@@ -119,10 +117,7 @@ impl Admission {
 
     /// First members that have not been admitted yet.
     pub(crate) fn absent(&self) -> BTreeSet<u64> {
-        self.absent
-            .lock()
-            .expect("nothing panics with this lock")
-            .clone()
+        self.absent.lock().expect("nothing panics with this lock").clone()
     }
 
     /// Admits this node, durably.
@@ -189,9 +184,7 @@ impl Admission {
 
 fn marker_text(absent: &BTreeSet<u64>) -> String {
     let lines = absent.iter().map(|node| format!("{ABSENT}{node}\n"));
-    std::iter::once("admitted\n".to_owned())
-        .chain(lines)
-        .collect()
+    std::iter::once("admitted\n".to_owned()).chain(lines).collect()
 }
 
 /// Asks the peers until this node is admitted, or publishes to `failed` that its data was lost. Then admits
@@ -210,9 +203,7 @@ pub(crate) async fn run(client: Client, failed: watch::Sender<Option<Failure>>) 
             0
         };
         let new = roles.values().any(|role| *role == KnownRole::NotVoter);
-        if client.context.config.claims_id
-            && (voter_rounds >= VOTER_ROUNDS_MIN || (new && !expected))
-        {
+        if client.context.config.claims_id && (voter_rounds >= VOTER_ROUNDS_MIN || (new && !expected)) {
             let _writing = admission.writing.lock().await;
             if !admission.is_admitted() {
                 return admission.entrance.publish(Some(Entrance::NeedsId));
@@ -251,10 +242,7 @@ impl Client {
     /// Waits until it is known how this node comes into its cluster.
     pub async fn entrance(&self) -> Entrance {
         let mut entrance = self.context.admission.entrance.receiver();
-        entrance
-            .eventually(Option::is_some)
-            .await
-            .expect("it was awaited")
+        entrance.eventually(Option::is_some).await.expect("it was awaited")
     }
 
     /// Whether this node is empty, knows that its cluster exists, and has not been given an id yet.
@@ -265,10 +253,7 @@ impl Client {
 
     /// Admits this node. The caller knows that its id has never been a member of a group with another data directory.
     pub async fn admit(&self) -> Result<(), String> {
-        self.context
-            .admission
-            .admit(&*self.context.platform.disk)
-            .await
+        self.context.admission.admit(&*self.context.platform.disk).await
     }
 
     /// Whether every configured peer answers, and neither they nor this node know of an initialized cluster.

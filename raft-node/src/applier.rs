@@ -28,9 +28,7 @@ use crate::halt::{self, Halt};
 use crate::machine::{self, FrozenState, Machine, UnsupportedEntry};
 use crate::runtime::UsherRuntime;
 use crate::storage::{HaltRecord, LogStore, QuarantineFiles, SnapshotData, SnapshotStore, codec};
-use crate::types::{
-    Batch, Entry, LogId, Outcomes, SnapshotMeta, SnapshotOf, StoredMembership, TypeConfig,
-};
+use crate::types::{Batch, Entry, LogId, Outcomes, SnapshotMeta, SnapshotOf, StoredMembership, TypeConfig};
 use crate::{skip_marker, watch};
 
 /// How far a replica has applied its log.
@@ -120,10 +118,7 @@ impl Inner {
     fn applied(&self) -> Applied {
         Applied {
             index: index_of(&self.last),
-            term: self
-                .last
-                .as_ref()
-                .map_or(0, |id| id.committed_leader_id().term),
+            term: self.last.as_ref().map_or(0, |id| id.committed_leader_id().term),
             at_ms: self.at_ms.max(self.machine.stamped_ms()),
             next_due_ms: self.machine.next_due_ms(),
         }
@@ -248,9 +243,8 @@ impl Applier {
             reason: format!("its feed cannot be opened: {error}"),
         })?;
         let markers = skip_marker::ranges(&log.read_encoded(.., usize::MAX));
-        let (skipped, marked): (Vec<_>, Vec<_>) = markers
-            .into_iter()
-            .partition(|range| *range.end() <= index_of(&last));
+        let (skipped, marked): (Vec<_>, Vec<_>) =
+            markers.into_iter().partition(|range| *range.end() <= index_of(&last));
         let inner = Inner {
             at_ms: machine.stamped_ms(),
             machine,
@@ -344,8 +338,7 @@ impl Applier {
     async fn rebuild(&self, index: u64, empty: Box<dyn Machine>) -> io::Result<()> {
         let skipped = self.replica.skipped();
         let is_skipped = |index| skipped.iter().any(|range| range.contains(&index));
-        let state =
-            halt::state_before(index, empty, &self.log, &self.snapshots, is_skipped).await?;
+        let state = halt::state_before(index, empty, &self.log, &self.snapshots, is_skipped).await?;
         let replica = self.replica.clone();
         let restore = move || {
             let mut parts = state.parts().map(Ok);
@@ -395,11 +388,7 @@ impl Applier {
         }
     }
 
-    async fn apply_entry(
-        &mut self,
-        entry: Entry,
-        responder: Option<ApplyResponder<TypeConfig>>,
-    ) -> io::Result<()> {
+    async fn apply_entry(&mut self, entry: Entry, responder: Option<ApplyResponder<TypeConfig>>) -> io::Result<()> {
         let (group, index) = (self.group, entry.log_id.index());
         if self.passed.is_none() && self.marked.contains(&index) {
             let reason = "an operator is skipping it".to_owned();
@@ -421,8 +410,7 @@ impl Applier {
             Step::Applied(outcomes, applied, facts) => (outcomes, applied, facts),
             Step::Panicked(reason, empty) => {
                 tracing::error!(group, index, reason, "an entry panicked: this group halts");
-                self.halt_at(entry.log_id, reason, false, responder.is_some())
-                    .await;
+                self.halt_at(entry.log_id, reason, false, responder.is_some()).await;
                 drop(responder);
                 self.rebuild(index, empty).await?;
                 return Ok(());
@@ -460,9 +448,7 @@ impl Applier {
         let restore = move || {
             let (mut inner, meta) = (replica.lock(), reader.meta.clone());
             let restored = reader.restore(&mut *inner.machine);
-            restored
-                .map_err(io::Error::other)?
-                .map_err(io::Error::other)?;
+            restored.map_err(io::Error::other)?.map_err(io::Error::other)?;
             // The clock may have been reset in an entry that the snapshot replaces.
             inner.at_ms = inner.machine.stamped_ms();
             inner.last = meta.last_log_id;
@@ -480,11 +466,7 @@ impl Applier {
                 digest: &|| self.replica.digest().1,
             });
         }
-        tracing::info!(
-            group = self.group,
-            index = applied.index,
-            "installed a snapshot"
-        );
+        tracing::info!(group = self.group, index = applied.index, "installed a snapshot");
         Ok(applied)
     }
 
@@ -560,11 +542,7 @@ impl RaftStateMachine<TypeConfig> for Applier {
         }
     }
 
-    async fn install_snapshot(
-        &mut self,
-        meta: &SnapshotMeta,
-        data: SnapshotData,
-    ) -> Result<(), io::Error> {
+    async fn install_snapshot(&mut self, meta: &SnapshotMeta, data: SnapshotData) -> Result<(), io::Error> {
         let applied = self.load(meta, data).await?;
         self.end_quarantine().await;
         self.resume(applied);

@@ -23,9 +23,7 @@ const SKIPPED_ENTRIES_MAX: u32 = 255;
 pub(crate) fn awaited(expected: usize, all_up_to: usize) -> usize {
     match all_up_to {
         1 => 1,
-        _ => expected
-            .min(all_up_to)
-            .max(expected * AWAITED_PERCENT / 100),
+        _ => expected.min(all_up_to).max(expected * AWAITED_PERCENT / 100),
     }
 }
 
@@ -51,11 +49,7 @@ pub(crate) struct BatchWindow {
 impl BatchWindow {
     /// Number of commands for which the next entry should wait: one of each caller, and at least 1.
     pub(crate) fn expected(&self, callers: usize) -> usize {
-        if self.skips_left > 0 {
-            1
-        } else {
-            callers.max(1)
-        }
+        if self.skips_left > 0 { 1 } else { callers.max(1) }
     }
 
     /// Records that an entry was closed, and whether waiting for its commands [has paid](has_paid).

@@ -63,12 +63,7 @@ impl Client {
     /// # Errors
     /// [`ProposeError::OutcomeUnknown`] means that the command may have been applied, or may still be. After
     /// every other error it is certain that it was not and will not be applied.
-    pub async fn propose(
-        &self,
-        group: u32,
-        command: Bytes,
-        deadline: Duration,
-    ) -> Result<Committed, ProposeError> {
+    pub async fn propose(&self, group: u32, command: Bytes, deadline: Duration) -> Result<Committed, ProposeError> {
         let (bytes, max) = (command.len(), self.context.config.command_bytes_max);
         if bytes > max {
             return Err(ProposeError::TooLarge { bytes, max });
@@ -93,9 +88,7 @@ impl Client {
                 _ if named.is_none() && group.proposals.is_open() => {
                     self.propose_locally(group, command.clone(), until).await
                 }
-                Some(node) if node != own => {
-                    self.forward(group, node, command.clone(), until).await
-                }
+                Some(node) if node != own => self.forward(group, node, command.clone(), until).await,
                 _ => Err(NotCommitted::NotLeader(None)),
             };
             match answer {
@@ -112,12 +105,7 @@ impl Client {
     }
 
     /// A replica that is being added to its group, or removed from it, does not know the leader. So only a leading one is used.
-    async fn propose_by_directory(
-        &self,
-        id: u32,
-        command: Bytes,
-        until: Duration,
-    ) -> Result<Committed, ProposeError> {
+    async fn propose_by_directory(&self, id: u32, command: Bytes, until: Duration) -> Result<Committed, ProposeError> {
         let locally = |command| {
             let group = self.context.group(id);
             let group = group.filter(|group| group.proposals.is_open())?;
@@ -147,13 +135,7 @@ impl Client {
     }
 
     /// Sends a command to one node, which proposes it if it leads the group.
-    pub(crate) async fn forward(
-        &self,
-        group: &Group,
-        node: u64,
-        command: Bytes,
-        until: Duration,
-    ) -> Answer {
+    pub(crate) async fn forward(&self, group: &Group, node: u64, command: Bytes, until: Duration) -> Answer {
         let link = self.link(group, node);
         let link = link.ok_or(NotCommitted::NotLeader(None))?;
         let left = until.saturating_sub(self.now());
@@ -203,12 +185,7 @@ impl Client {
     ///
     /// # Errors
     /// A text for the log: no other node is known to lead, or it has refused or not answered.
-    pub async fn query_leader(
-        &self,
-        group: u32,
-        query: Bytes,
-        deadline: Duration,
-    ) -> Result<Bytes, String> {
+    pub async fn query_leader(&self, group: u32, query: Bytes, deadline: Duration) -> Result<Bytes, String> {
         let group = &*self.context.group(group).ok_or("the group is not open")?;
         let leader = group.leader.borrow().node;
         let link = leader.and_then(|node| self.link(group, node));
@@ -218,12 +195,7 @@ impl Client {
     }
 
     /// Asks one node. The error is the leader that it named.
-    async fn ask_read_index(
-        &self,
-        group: &Group,
-        node: u64,
-        until: Duration,
-    ) -> Result<u64, Option<u64>> {
+    async fn ask_read_index(&self, group: &Group, node: u64, until: Duration) -> Result<u64, Option<u64>> {
         // A leader that has lost its quorum cannot answer, and another node may be elected long before
         // `until`.
         let election = Duration::from_millis(self.context.config.election_max_ms);
@@ -235,9 +207,7 @@ impl Client {
             return asked.map_err(|_| None)?.map_err(|refused| refused.leader);
         }
         let link = self.link(group, node).ok_or(None)?;
-        let answer = link
-            .call(group.id, Kind::ReadIndex, Bytes::new(), left)
-            .await;
+        let answer = link.call(group.id, Kind::ReadIndex, Bytes::new(), left).await;
         match answer {
             Ok(payload) => match peer::ReadIndexReply::decode(payload) {
                 Ok(reply) => Ok(reply.index),
@@ -253,12 +223,7 @@ impl Client {
     /// # Errors
     /// [`ReadError::Lagging`] after the deadline, [`ReadError::Stopped`] when there is no running replica
     /// here.
-    pub async fn wait_applied(
-        &self,
-        group: u32,
-        index: u64,
-        deadline: Duration,
-    ) -> Result<(), ReadError> {
+    pub async fn wait_applied(&self, group: u32, index: u64, deadline: Duration) -> Result<(), ReadError> {
         let group = &*self.context.group(group).ok_or(ReadError::Stopped)?;
         if group.halted().is_some_and(|halt| halt.index <= index) {
             return Err(ReadError::Halted);
@@ -307,10 +272,7 @@ impl Client {
         let stored = group.raft.metrics().borrow().membership_config.clone();
         let joined_at = stored.membership().get_node(&node);
         if joined_at.is_some_and(|peer| peer.addr != address) {
-            self.context
-                .links
-                .get_or_dial(node, address)
-                .add_address(address);
+            self.context.links.get_or_dial(node, address).add_address(address);
         }
     }
 
@@ -364,13 +326,7 @@ impl Client {
 }
 
 /// Sends a command over a link, and waits for at most `left`.
-pub(crate) async fn forward(
-    config: &NodeConfig,
-    link: &Link,
-    group: u32,
-    command: Bytes,
-    left: Duration,
-) -> Answer {
+pub(crate) async fn forward(config: &NodeConfig, link: &Link, group: u32, command: Bytes, left: Duration) -> Answer {
     let answer = link.call(group, Kind::Propose, command, left).await;
     let error = match answer.map(peer::Committed::decode) {
         Ok(Ok(committed)) => {

@@ -182,10 +182,7 @@ impl NodeConfig {
             ("queue_bytes_max", self.queue_bytes_max as u64),
             ("batch_commands_max", self.batch_commands_max as u64),
             ("batch_bytes_max", self.batch_bytes_max as u64),
-            (
-                "batch_window_commands_max",
-                self.batch_window_commands_max as u64,
-            ),
+            ("batch_window_commands_max", self.batch_window_commands_max as u64),
             ("proposals_in_flight", self.proposals_in_flight as u64),
             ("link_frames_max", self.link_frames_max as u64),
             ("append_entries_max", self.append_entries_max),
@@ -196,16 +193,12 @@ impl NodeConfig {
         require(self.peers.contains_key(&self.node_id), "peers", || {
             format!("does not name this node, {}", self.node_id)
         })?;
-        require(!self.peers.contains_key(&0), "peers", || {
-            "0 is not a node id".into()
-        })?;
+        require(!self.peers.contains_key(&0), "peers", || "0 is not a node id".into())?;
         for (node, address) in &self.peers {
             let usable = address
                 .rsplit_once(':')
                 .is_some_and(|(host, port)| !host.is_empty() && port.parse::<u16>().is_ok());
-            require(usable, "peers", || {
-                format!("node {node}: `{address}` is not host:port")
-            })?;
+            require(usable, "peers", || format!("node {node}: `{address}` is not host:port"))?;
         }
         require(!self.groups.is_empty(), "groups", || "is empty".into())?;
         let mut groups = self.groups.clone();
@@ -214,16 +207,12 @@ impl NodeConfig {
         require(groups.len() == self.groups.len(), "groups", || {
             "names a group twice".into()
         })?;
-        require(
-            self.election_min_ms >= 2 * self.heartbeat_ms,
-            "election_min_ms",
-            || "must be at least twice heartbeat_ms".into(),
-        )?;
-        require(
-            self.election_max_ms > self.election_min_ms,
-            "election_max_ms",
-            || "must be greater than election_min_ms".into(),
-        )?;
+        require(self.election_min_ms >= 2 * self.heartbeat_ms, "election_min_ms", || {
+            "must be at least twice heartbeat_ms".into()
+        })?;
+        require(self.election_max_ms > self.election_min_ms, "election_max_ms", || {
+            "must be greater than election_min_ms".into()
+        })?;
         require(
             self.keep_log_entries <= self.snapshot_every_entries,
             "keep_log_entries",
@@ -234,11 +223,9 @@ impl NodeConfig {
             "command_bytes_max",
             || format!("must be between 1 and {}", MESSAGE_BYTES_MAX / 2),
         )?;
-        require(
-            self.batch_bytes_max <= MESSAGE_BYTES_MAX / 2,
-            "batch_bytes_max",
-            || format!("must be at most {}", MESSAGE_BYTES_MAX / 2),
-        )?;
+        require(self.batch_bytes_max <= MESSAGE_BYTES_MAX / 2, "batch_bytes_max", || {
+            format!("must be at most {}", MESSAGE_BYTES_MAX / 2)
+        })?;
         require(
             self.queue_bytes_max >= self.command_bytes_max,
             "queue_bytes_max",
@@ -287,11 +274,7 @@ impl NodeConfig {
 /// Size limit of a message between nodes. Both ends refuse larger ones.
 pub const MESSAGE_BYTES_MAX: usize = 16 << 20;
 
-fn require(
-    holds: bool,
-    field: &'static str,
-    reason: impl FnOnce() -> String,
-) -> Result<(), ConfigError> {
+fn require(holds: bool, field: &'static str, reason: impl FnOnce() -> String) -> Result<(), ConfigError> {
     if holds {
         return Ok(());
     }

@@ -102,11 +102,7 @@ impl Failure {
     }
 
     pub(crate) fn report(self, failed: &watch::Sender<Option<Self>>) {
-        tracing::error!(
-            group = self.group,
-            reason = self.reason,
-            "this node should exit"
-        );
+        tracing::error!(group = self.group, reason = self.reason, "this node should exit");
         failed.publish(Some(self));
     }
 }
@@ -173,9 +169,7 @@ pub enum InitializeError {
     #[error("already initialized")]
     AlreadyInitialized,
     /// Half of the configured members or more did not answer. No group was created.
-    #[error(
-        "nodes {nodes:?} do not answer: start a majority of `peers`, better all of them, then try again"
-    )]
+    #[error("nodes {nodes:?} do not answer: start a majority of `peers`, better all of them, then try again")]
     MembersUnreachable { nodes: Vec<u64> },
     /// This node is empty, and its cluster has data. No group was created.
     #[error(

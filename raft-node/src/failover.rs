@@ -71,10 +71,7 @@ impl EndedLease {
 }
 
 /// The answer to a candidate while a renewed lease has to be respected; `None` if openraft has to answer.
-pub(crate) fn refuse_candidate(
-    group: &Group,
-    request: &VoteRequest<TypeConfig>,
-) -> Option<VoteResponse<TypeConfig>> {
+pub(crate) fn refuse_candidate(group: &Group, request: &VoteRequest<TypeConfig>) -> Option<VoteResponse<TypeConfig>> {
     // The leader itself has asked for this election.
     if request.leadership_transfer_from.is_some() {
         return None;

@@ -170,11 +170,7 @@ mod tests {
         assert_eq!(freshness.staleness_ms(ms(5_000)), u64::MAX, "unknown");
         freshness.confirm(ms(4_000));
         assert_eq!(freshness.staleness_ms(ms(4_000)), 1);
-        assert_eq!(
-            freshness.staleness_ms(ms(9_000)),
-            5_006,
-            "with the drift of the clocks"
-        );
+        assert_eq!(freshness.staleness_ms(ms(9_000)), 5_006, "with the drift of the clocks");
         freshness.confirm(ms(3_000));
         assert_eq!(
             freshness.staleness_ms(ms(4_000)),

@@ -37,11 +37,7 @@ pub(crate) fn is_front(caller: &ClientCertificate, cluster: u128) -> bool {
 }
 
 /// Answers a front's frame that is meant for this node, or returns the work that will.
-pub(crate) fn dispatch(
-    context: &ServiceContext,
-    frame: Frame,
-    responder: Responder,
-) -> Option<BoxFuture<'static, ()>> {
+pub(crate) fn dispatch(context: &ServiceContext, frame: Frame, responder: Responder) -> Option<BoxFuture<'static, ()>> {
     let Some(service) = context.fronts.get() else {
         responder.refuse(&Refused::new(Reason::Stopped).with_text(NOT_SERVING));
         return None;
@@ -68,10 +64,7 @@ pub(crate) fn dispatch(
             }
         })),
         _ => {
-            tracing::warn!(
-                kind = frame.kind,
-                "refused a request that no front may send"
-            );
+            tracing::warn!(kind = frame.kind, "refused a request that no front may send");
             let text = "a front may not send this";
             responder.refuse(&Refused::new(Reason::Foreign).with_text(text));
             None

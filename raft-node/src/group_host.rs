@@ -71,10 +71,7 @@ impl GroupHost {
     }
 
     /// Implements [`crate::Node::open_groups`].
-    pub(crate) async fn open(
-        &self,
-        machines: BTreeMap<u32, Box<dyn Machine>>,
-    ) -> Result<(), OpenError> {
+    pub(crate) async fn open(&self, machines: BTreeMap<u32, Box<dyn Machine>>) -> Result<(), OpenError> {
         let mut closed = self.closed.lock().await;
         let context = &self.client.context;
         if context.stopping.load(Ordering::Relaxed) {

@@ -149,15 +149,10 @@ async fn purge_skipped(group: &Group) {
         let known = metrics.until(|now| index_of(&now.last_applied) >= applied);
         known.await;
         group.raft.trigger().snapshot().await?;
-        metrics
-            .until(|now| index_of(&now.snapshot) >= applied)
-            .await;
+        metrics.until(|now| index_of(&now.snapshot) >= applied).await;
         group.raft.trigger().purge_log(applied).await
     };
-    if !matches!(
-        tokio::time::timeout(SNAPSHOT_TIMEOUT, purge).await,
-        Ok(Ok(()))
-    ) {
+    if !matches!(tokio::time::timeout(SNAPSHOT_TIMEOUT, purge).await, Ok(Ok(()))) {
         tracing::warn!(group = group.id, "the log still has the skipped entries");
     }
 }

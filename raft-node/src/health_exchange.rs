@@ -103,9 +103,7 @@ pub(crate) async fn announce_stop(client: &Client) {
         let report = report.clone();
         async move {
             // A peer that misses it receives the same in the next exchange.
-            let _ = link
-                .call(group, Kind::Health, report, ANNOUNCE_TIMEOUT)
-                .await;
+            let _ = link.call(group, Kind::Health, report, ANNOUNCE_TIMEOUT).await;
         }
     });
     join_all(calls).await;

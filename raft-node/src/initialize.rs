@@ -25,9 +25,7 @@ const MEMBERS_TIMEOUT: Duration = Duration::from_secs(4);
 pub(crate) async fn initialize(client: &Client) -> Result<(), InitializeError> {
     let context = &client.context;
     let configured = context.config.groups.iter();
-    let groups: Vec<_> = configured
-        .filter_map(|id| context.groups.get(*id))
-        .collect();
+    let groups: Vec<_> = configured.filter_map(|id| context.groups.get(*id)).collect();
     let lacks_voters = |group: &Arc<Group>| group.raft.voter_ids().next().is_none();
     // In a cluster that exists some members may be down, which must not change the answer.
     if groups.iter().any(lacks_voters) {
@@ -62,17 +60,12 @@ async fn exists_without_this_node(client: &Client, until: Duration) -> bool {
     let role = |report: &HealthReport| KnownRole::from_number(report.part);
     let has_cluster = |report: &HealthReport| !report.is_new && !report.is_empty;
     let is_told = |told| reports.values().any(|report| role(report) == told);
-    let is_founder =
-        is_told(KnownRole::ExpectedVoter) || (is_told(KnownRole::Voter) && admission.is_admitted());
-    admission.needs_id()
-        || (!is_founder && (is_told(KnownRole::Voter) || reports.values().any(has_cluster)))
+    let is_founder = is_told(KnownRole::ExpectedVoter) || (is_told(KnownRole::Voter) && admission.is_admitted());
+    admission.needs_id() || (!is_founder && (is_told(KnownRole::Voter) || reports.values().any(has_cluster)))
 }
 
 /// Makes `members` the voters of a group. Returns false, and changes nothing, if the replica has a vote or a log.
-pub(crate) async fn initialize_group(
-    group: &Group,
-    members: &BTreeMap<u64, String>,
-) -> Result<bool, String> {
+pub(crate) async fn initialize_group(group: &Group, members: &BTreeMap<u64, String>) -> Result<bool, String> {
     let members = members.iter().map(|(node, at)| (*node, Peer::new(at)));
     let members: BTreeMap<u64, Peer> = members.collect();
     match group.raft.initialize(members).await {

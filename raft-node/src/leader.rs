@@ -163,8 +163,7 @@ impl Supervisor {
 async fn run_tasks(tasks: &[Arc<dyn LeaderTask>], lead: &Leadership) {
     let context = &lead.client.context;
     let first = context.config.groups.first();
-    let Some(mut halts) = first.and_then(|id| Some(context.groups.get(*id)?.halt.receiver()))
-    else {
+    let Some(mut halts) = first.and_then(|id| Some(context.groups.get(*id)?.halt.receiver())) else {
         return;
     };
     let is_hidden = |halt: &Option<Halt>| halt.as_ref().is_some_and(|halt| !halt.has_state);

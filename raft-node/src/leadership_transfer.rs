@@ -57,12 +57,7 @@ fn best_target(group: &Group, health: &Health) -> Option<u64> {
     let targets = transfer_targets(group).into_iter();
     let best = targets.max_by_key(|(voter, matched)| {
         let problems = health.problems_of(*voter).unwrap_or_default();
-        (
-            health.answers(*voter),
-            Reverse(problems),
-            *matched,
-            Reverse(*voter),
-        )
+        (health.answers(*voter), Reverse(problems), *matched, Reverse(*voter))
     });
     best.map(|(voter, _)| voter)
 }
@@ -115,8 +110,7 @@ impl UnfitLeader {
             };
             let since = *self.better.entry(node).or_insert(now);
             // Payments cannot wait when their failure begins.
-            let can_wait =
-                reason == Unfit::NoMail || (reason == Unfit::NoPayments && since > unfit_since);
+            let can_wait = reason == Unfit::NoMail || (reason == Unfit::NoPayments && since > unfit_since);
             if !can_wait || now.saturating_sub(since) >= SERVICE_NOTICED_WITHIN {
                 better.insert(node, (problems, reason));
             }
@@ -132,11 +126,7 @@ impl UnfitLeader {
             let last = group.metrics().last_log_index.unwrap_or(0);
             let mut targets = transfer_targets(group);
             targets.retain(|(_, matched)| matched + LAG_ENTRIES_MAX >= last);
-            let Some(best) = targets
-                .iter()
-                .filter_map(|(node, _)| better.get(node))
-                .min()
-            else {
+            let Some(best) = targets.iter().filter_map(|(node, _)| better.get(node)).min() else {
                 continue;
             };
             targets.retain(|(node, _)| better.get(node) == Some(best));

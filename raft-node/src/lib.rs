@@ -81,9 +81,7 @@ pub use applier::Applied;
 pub use check::{CheckReport, Finding, ReplicaReport};
 pub use client::Client;
 pub use config::NodeConfig;
-pub use error::{
-    AdminError, Failure, InitializeError, OpenError, ProposeError, ReadError, StartError,
-};
+pub use error::{AdminError, Failure, InitializeError, OpenError, ProposeError, ReadError, StartError};
 pub use group::Leader;
 pub use halt::{Halt, Quarantine};
 pub use health::Health;

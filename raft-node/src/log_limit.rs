@@ -96,11 +96,7 @@ pub(crate) async fn run(group: Arc<Group>) {
             || (!is_kept && now.is_snapshot_due(config))
             || purge.is_some_and(|last| newest.borrow().index() < last.min(index));
         // An error means that consensus has stopped; the group's supervisor reports it.
-        let is_built = if is_wanted {
-            build(&group).await
-        } else {
-            Ok(false)
-        };
+        let is_built = if is_wanted { build(&group).await } else { Ok(false) };
         let Ok(is_built) = is_built else { return };
         drop(turn);
         // openraft purges nothing that no snapshot contains.

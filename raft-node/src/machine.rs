@@ -232,9 +232,7 @@ impl FrozenState for Vec<Bytes> {
 
 /// A committed entry that this release cannot decode.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error(
-    "entry {index} was written by a newer release ({reason}): run that release, or a newer one"
-)]
+#[error("entry {index} was written by a newer release ({reason}): run that release, or a newer one")]
 pub struct UnsupportedEntry {
     pub index: u64,
     pub reason: String,

@@ -22,11 +22,7 @@ fn lost_majority(group: &Group, is_missing: impl Fn(u64) -> bool) -> Option<Lost
     let stored = group.raft.metrics().borrow().membership_config.clone();
     let mut configs = stored.membership().get_joint_config().iter();
     configs.find_map(|voters| {
-        let missing: BTreeSet<u64> = voters
-            .iter()
-            .copied()
-            .filter(|node| is_missing(*node))
-            .collect();
+        let missing: BTreeSet<u64> = voters.iter().copied().filter(|node| is_missing(*node)).collect();
         let is_lost = !missing.is_empty() && 2 * missing.len() >= voters.len();
         is_lost.then_some(LostMajority {
             group: group.id,
@@ -39,9 +35,7 @@ fn lost_majority(group: &Group, is_missing: impl Fn(u64) -> bool) -> Option<Lost
 pub(crate) fn groups_depending_on(node: u64, groups: &Groups, health: &Health) -> Vec<u32> {
     let is_node = |voter: u64| node_id::first(voter) == node_id::first(node);
     let all = groups.all().into_iter();
-    let lost = all.filter_map(|group| {
-        lost_majority(&group, |voter| is_node(voter) || health.cannot_vote(voter))
-    });
+    let lost = all.filter_map(|group| lost_majority(&group, |voter| is_node(voter) || health.cannot_vote(voter)));
     let depending = lost.filter(|lost| lost.missing.iter().copied().any(is_node));
     depending.map(|lost| lost.group).collect()
 }
@@ -63,8 +57,6 @@ impl Node {
     pub fn lost_majorities(&self) -> Vec<LostMajority> {
         let groups = self.context.groups.all().into_iter();
         let is_missing = |voter| self.context.health.cannot_vote(voter);
-        groups
-            .filter_map(|group| lost_majority(&group, is_missing))
-            .collect()
+        groups.filter_map(|group| lost_majority(&group, is_missing)).collect()
     }
 }

@@ -130,11 +130,7 @@ async fn fill_feed(group: &Group, generation: u8) -> std::io::Result<()> {
     Ok(())
 }
 
-async fn write_snapshot(
-    group: &Group,
-    meta: &SnapshotMeta,
-    state: &dyn FrozenState,
-) -> Result<SnapshotData, Failure> {
+async fn write_snapshot(group: &Group, meta: &SnapshotMeta, state: &dyn FrozenState) -> Result<SnapshotData, Failure> {
     let parts: Vec<Bytes> = state.parts().collect();
     let count = u32::try_from(parts.len())?;
     let (mut sender, written) = group.snapshots.receive(meta.clone(), count);

@@ -30,16 +30,11 @@ use crate::peer_service::{self, AcceptedLinks, ServiceContext};
 use crate::platform::Platform;
 use crate::remote_groups::{Directory, RemoteGroups};
 use crate::status::GroupStatus;
-use crate::storage::{
-    DiskSpace, IdentityFile, LogFiles, Storage, StorageError, StorageOptions, WalCounters,
-};
+use crate::storage::{DiskSpace, IdentityFile, LogFiles, Storage, StorageError, StorageOptions, WalCounters};
 use crate::tasks::Task;
 use crate::transport::link::Links;
 use crate::transport::traffic::Traffic;
-use crate::{
-    health_exchange, initialize, leadership_transfer, log_limit, origin, peer_dialer, watch,
-    watchdog,
-};
+use crate::{health_exchange, initialize, leadership_transfer, log_limit, origin, peer_dialer, watch, watchdog};
 
 /// How long a stopping node waits for its peers to close their connections.
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(1);
@@ -105,14 +100,7 @@ impl Node {
             let watched = disk_space.monitor();
             let watched = Task::spawn(watched.run(platform.disk.clone(), config.keep_free_bytes));
             let health = Health::new(config.clone(), platform.clock.clone(), disk_space.clone());
-            let storage = Storage::open_monitored(
-                platform.clone(),
-                cluster,
-                node,
-                options,
-                disk_space.clone(),
-            )
-            .await?;
+            let storage = Storage::open_monitored(platform.clone(), cluster, node, options, disk_space.clone()).await?;
             let wal = storage.counters();
             let (log_files, identity_file) = (storage.log_files(), storage.identity_file());
             let mark = storage.admission_marker().await?;
@@ -139,8 +127,7 @@ impl Node {
             let (first, ..) = opened.first().expect("the groups were validated");
             let (first, groups) = (first.clone(), Groups::default());
             let fronts = Arc::<Fronts>::default();
-            let blobs =
-                Blobs::open(&config, &platform, disk_space.clone(), links.clone(), first).await?;
+            let blobs = Blobs::open(&config, &platform, disk_space.clone(), links.clone(), first).await?;
             let context = Arc::new(NodeContext {
                 config: config.clone(),
                 platform: platform.clone(),
@@ -229,10 +216,7 @@ impl Node {
     ///
     /// # Errors
     /// None of them was opened.
-    pub fn open_groups(
-        &self,
-        machines: BTreeMap<u32, Box<dyn Machine>>,
-    ) -> BoxFuture<'static, Result<(), OpenError>> {
+    pub fn open_groups(&self, machines: BTreeMap<u32, Box<dyn Machine>>) -> BoxFuture<'static, Result<(), OpenError>> {
         let host = self.host.upgrade();
         Box::pin(async move { host.ok_or(OpenError::Stopped)?.open(machines).await })
     }
@@ -248,11 +232,7 @@ impl Node {
 
     /// Initializes a group that is added to a running cluster, unless this replica has a vote or a log. Only the `founders` may call
     /// it, and all of them with the same ones: other founders would start a second group with the same number.
-    pub async fn found_group(
-        &self,
-        group: u32,
-        founders: &BTreeMap<u64, String>,
-    ) -> Result<(), AdminError> {
+    pub async fn found_group(&self, group: u32, founders: &BTreeMap<u64, String>) -> Result<(), AdminError> {
         let group = self.context.group(group).ok_or(AdminError::Stopped)?;
         if !self.context.admission.is_admitted() {
             return Err(AdminError::Stopped);
@@ -314,10 +294,7 @@ impl Node {
     #[must_use]
     pub fn status_with_digests(&self) -> Vec<GroupStatus> {
         let groups = self.context.groups.all();
-        groups
-            .iter()
-            .map(|group| GroupStatus::with_digest(group))
-            .collect()
+        groups.iter().map(|group| GroupStatus::with_digest(group)).collect()
     }
 
     /// Counters of the write-ahead log.
@@ -341,14 +318,9 @@ impl Node {
     /// The open groups that it still leads refuse clients' commands, except the first group.
     pub fn set_idle(&self, is_idle: bool) {
         let NodeContext {
-            health,
-            groups,
-            config,
-            ..
+            health, groups, config, ..
         } = &*self.context;
-        health
-            .is_idle
-            .store(is_idle, std::sync::atomic::Ordering::Relaxed);
+        health.is_idle.store(is_idle, std::sync::atomic::Ordering::Relaxed);
         for group in groups.all() {
             let is_first = config.groups.first() == Some(&group.id);
             group.proposals.set_idle(is_idle && !is_first);
@@ -498,11 +470,7 @@ impl Node {
 
     /// Transfers this node's leaderships, stops the node and closes its files. A second call does nothing.
     pub async fn shutdown(&self) {
-        let taken = self
-            .stop
-            .lock()
-            .expect("nothing panics with this lock")
-            .take();
+        let taken = self.stop.lock().expect("nothing panics with this lock").take();
         let Some((stop, stopped)) = taken else { return };
         self.transfer_all_leaderships().await;
         // Cannot fail: the task waits for this message.

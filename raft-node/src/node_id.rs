@@ -20,6 +20,5 @@ pub fn first(node: u64) -> u64 {
 /// The id of the node that replaces `node`.
 #[must_use]
 pub fn next(node: u64) -> Option<u64> {
-    node.checked_add(STEP)
-        .filter(|next| first(*next) == first(node))
+    node.checked_add(STEP).filter(|next| first(*next) == first(node))
 }

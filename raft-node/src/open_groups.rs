@@ -37,11 +37,7 @@ pub(crate) struct Opening {
 }
 
 /// A group, and where its leader and its voters are published.
-pub(crate) type OpenedGroup = (
-    Arc<Group>,
-    watch::Sender<Leader>,
-    watch::Sender<BTreeSet<u64>>,
-);
+pub(crate) type OpenedGroup = (Arc<Group>, watch::Sender<Leader>, watch::Sender<BTreeSet<u64>>);
 
 impl Opening {
     /// # Errors
@@ -58,9 +54,7 @@ impl Opening {
         let starting: Vec<_> = restored?.into_iter().map(tokio::spawn).collect();
         let mut groups = Vec::new();
         for (started, group) in join_all(starting).await.into_iter().zip(ids) {
-            let started = started
-                .map_err(|error| error.to_string())
-                .and_then(identity);
+            let started = started.map_err(|error| error.to_string()).and_then(identity);
             groups.push(started.map_err(|reason| StartError::Group { group, reason })?);
         }
         Ok(groups)
@@ -103,12 +97,7 @@ impl Opening {
             transfers: Arc::default(),
             checks: checks.clone(),
         };
-        let proposals = ProposalQueue::new(
-            id,
-            config.clone(),
-            self.platform.clock.clone(),
-            self.disk_space.clone(),
-        );
+        let proposals = ProposalQueue::new(id, config.clone(), self.platform.clock.clone(), self.disk_space.clone());
         Ok(Box::pin(async move {
             let (feed, transfers) = (applier.feed().clone(), network.transfers.clone());
             let raft = start_consensus(&config, network, log.clone(), applier).await?;

@@ -30,21 +30,14 @@ impl Client {
 pub(crate) async fn run(client: Client, failed: watch::Sender<Option<Failure>>) {
     let context = &client.context;
     let origins = context.links.origins();
-    let first = context
-        .config
-        .groups
-        .first()
-        .and_then(|id| context.groups.get(*id));
+    let first = context.config.groups.first().and_then(|id| context.groups.get(*id));
     let Some(group) = first.filter(|_| origins.own().is_some()) else {
         return;
     };
     let mut conflicts = origins.watch_conflicts();
     loop {
         let voters: Vec<u64> = group.raft.voter_ids().collect();
-        let found: Vec<String> = voters
-            .iter()
-            .filter_map(|node| client.origin_conflict(*node))
-            .collect();
+        let found: Vec<String> = voters.iter().filter_map(|node| client.origin_conflict(*node)).collect();
         if let Some(conflict) = found.first().filter(|_| 2 * found.len() >= voters.len()) {
             let reason = format!(
                 "{conflict}. {} of {} voters differ from this node. If the others have a majority, move this node's data aside and \

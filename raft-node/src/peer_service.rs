@@ -35,8 +35,8 @@ use crate::transport::frame_queue::{AnswerStream, FrameQueue};
 use crate::transport::origins::{ANOTHER_ORIGIN, Origins};
 use crate::transport::peer::peer_server::Peer;
 use crate::transport::peer::{
-    Frame, Frames, HealthReport, ReadIndexReply, ReplicaPiece, ReplicaRequest, SnapshotHeader,
-    SnapshotPiece, SnapshotReply, StreamPiece,
+    Frame, Frames, HealthReport, ReadIndexReply, ReplicaPiece, ReplicaRequest, SnapshotHeader, SnapshotPiece,
+    SnapshotReply, StreamPiece,
 };
 use crate::transport::responder::Responder;
 use crate::transport::traffic::Traffic;
@@ -128,10 +128,7 @@ impl PeerService {
 impl Peer for PeerService {
     type LinkStream = Pin<Box<dyn futures::Stream<Item = Result<Frames, Status>> + Send>>;
 
-    async fn link(
-        &self,
-        request: Request<Streaming<Frames>>,
-    ) -> Result<Response<Self::LinkStream>, Status> {
+    async fn link(&self, request: Request<Streaming<Frames>>) -> Result<Response<Self::LinkStream>, Status> {
         let config = &self.context.config;
         let (queue, answers) = FrameQueue::new(
             config.node_id,
@@ -163,10 +160,7 @@ impl Peer for PeerService {
 
     type StreamStream = BoxStream<'static, Result<StreamPiece, Status>>;
 
-    async fn stream(
-        &self,
-        request: Request<Streaming<StreamPiece>>,
-    ) -> Result<Response<Self::StreamStream>, Status> {
+    async fn stream(&self, request: Request<Streaming<StreamPiece>>) -> Result<Response<Self::StreamStream>, Status> {
         let caller = self.caller(&request)?;
         let opened = front_requests::open_stream(&self.context, caller, request.into_inner());
         opened.await.map(Response::new)
@@ -244,11 +238,7 @@ impl AuthenticatedSender {
 }
 
 /// Answers a frame, or returns the work that will.
-fn dispatch(
-    context: &ServiceContext,
-    frame: Frame,
-    queue: &FrameQueue,
-) -> Option<BoxFuture<'static, ()>> {
+fn dispatch(context: &ServiceContext, frame: Frame, queue: &FrameQueue) -> Option<BoxFuture<'static, ()>> {
     let responder = Responder::new(queue.clone(), context.config.node_id, &frame);
     if let Err(refused) = check_receiver(context, &frame) {
         responder.refuse(&refused);
@@ -284,11 +274,7 @@ fn dispatch(
             responder.accept(wire::encode(&HealthReport {
                 is_empty: !context.admission.is_admitted(),
                 is_new: context.admission.is_new(&groups),
-                depending_groups: majority::groups_depending_on(
-                    frame.from,
-                    &context.groups,
-                    &context.health,
-                ),
+                depending_groups: majority::groups_depending_on(frame.from, &context.groups, &context.health),
                 ..context.health.report(role)
             }));
             None
@@ -344,8 +330,7 @@ fn check_receiver(context: &ServiceContext, frame: &Frame) -> Result<(), Refused
     // answered by the one that has its address now. But fronts and new nodes find the cluster by the ids in their settings.
     let own = context.config.node_id;
     let seeks_cluster = frame.from == FRONT || matches!(kind, Some(Kind::Health | Kind::Admin));
-    let is_meant =
-        [0, own].contains(&frame.to) || (seeks_cluster && frame.to == crate::node_id::first(own));
+    let is_meant = [0, own].contains(&frame.to) || (seeks_cluster && frame.to == crate::node_id::first(own));
     if !is_meant {
         let text = format!("node {} is not here", frame.to);
         return Err(Refused::new(Reason::Foreign).with_text(text));
@@ -357,8 +342,8 @@ fn check_receiver(context: &ServiceContext, frame: &Frame) -> Result<(), Refused
 fn check(context: &ServiceContext, frame: &Frame) -> Result<(Arc<Group>, Kind), Refused> {
     let group = context.groups.get(frame.group);
     let group = group.ok_or_else(wire::unknown_group)?;
-    let kind = Kind::from_number(frame.kind)
-        .ok_or_else(|| Refused::new(Reason::Foreign).with_text(wire::UNKNOWN_KIND))?;
+    let kind =
+        Kind::from_number(frame.kind).ok_or_else(|| Refused::new(Reason::Foreign).with_text(wire::UNKNOWN_KIND))?;
     if kind.is_consensus() && !context.admission.is_admitted() {
         let text = "the data directory is empty, and its data may have been lost";
         return Err(Refused::new(Reason::Stopped).with_text(text));
@@ -366,13 +351,7 @@ fn check(context: &ServiceContext, frame: &Frame) -> Result<(Arc<Group>, Kind), 
     Ok((group, kind))
 }
 
-async fn answer(
-    group: &Group,
-    health: &Health,
-    blobs: &Blobs,
-    kind: Kind,
-    payload: Bytes,
-) -> Result<Bytes, Refused> {
+async fn answer(group: &Group, health: &Health, blobs: &Blobs, kind: Kind, payload: Bytes) -> Result<Bytes, Refused> {
     let raft = &group.raft;
     Ok(match kind {
         Kind::Append => {
@@ -395,10 +374,7 @@ async fn answer(
         }
         Kind::TransferLeader => {
             let request = wire::transfer_from_wire(payload)?;
-            let reply = raft
-                .handle_transfer_leader(request)
-                .await
-                .map_err(stopped)?;
+            let reply = raft.handle_transfer_leader(request).await.map_err(stopped)?;
             wire::transfer_reply_to_wire(&reply)
         }
         Kind::ReadIndex => wire::encode(&ReadIndexReply {
@@ -426,9 +402,7 @@ async fn install_snapshot(
 ) -> Result<SnapshotReply, Status> {
     let header = snapshot::receive_header(&mut pieces).await?;
     let group = check_snapshot(context, caller, &header)?;
-    let adopted = context
-        .origins
-        .adopt(&*context.disk, header.origin.as_ref());
+    let adopted = context.origins.adopt(&*context.disk, header.origin.as_ref());
     adopted.await.map_err(Status::permission_denied)?;
     let refuse = |error: &dyn std::fmt::Display| Status::invalid_argument(error.to_string());
     let meta = codec::decode_snapshot_meta(header.meta).map_err(|error| refuse(&error))?;
@@ -444,9 +418,7 @@ async fn install_snapshot(
         Some(vote) => {
             let snapshot = SnapshotOf { snapshot, meta };
             let installed = group.raft.install_full_snapshot(vote, snapshot).await;
-            installed
-                .map_err(|error| Status::unavailable(error.to_string()))?
-                .vote
+            installed.map_err(|error| Status::unavailable(error.to_string()))?.vote
         }
         None => {
             let installed = state_copy::install(&group, meta, snapshot).await;
@@ -511,13 +483,7 @@ mod tests {
         assert!(!sender.is(77, 3), "also later");
         assert!(sender.is(77, 2));
         assert!(caller.is_node(77, 2_002), "its replacement");
-        assert!(
-            !caller.is_node(77, 1_003),
-            "the replacement of another node"
-        );
-        assert!(
-            AuthenticatedSender::new(None).is(77, 3),
-            "without certificates"
-        );
+        assert!(!caller.is_node(77, 1_003), "the replacement of another node");
+        assert!(AuthenticatedSender::new(None).is(77, 3), "without certificates");
     }
 }

@@ -71,9 +71,7 @@ impl ReplyTo {
                     Err(NotCommitted::NotLeader(leader)) => {
                         responder.refuse(&Refused::new(Reason::NotLeader).with_leader(leader));
                     }
-                    Err(NotCommitted::Error(error)) => {
-                        responder.refuse(&Refused::new(error.into()))
-                    }
+                    Err(NotCommitted::Error(error)) => responder.refuse(&Refused::new(error.into())),
                 }
             }
             Self::Discard => {}
@@ -250,13 +248,7 @@ impl ProposalQueue {
         receiver
     }
 
-    fn push(
-        &self,
-        command: Bytes,
-        deadline: Duration,
-        reply: ReplyTo,
-        origin: Origin,
-    ) -> Option<u64> {
+    fn push(&self, command: Bytes, deadline: Duration, reply: ReplyTo, origin: Origin) -> Option<u64> {
         let bytes = command.len();
         let mut state = self.state();
         if let Err(refused) = self.check(&state, bytes, origin) {
@@ -303,8 +295,8 @@ impl ProposalQueue {
         if self.disk_space.level() == SpaceLevel::Scarce {
             return Err(NotCommitted::Error(ProposeError::DiskFull));
         }
-        let full = state.clients.len() >= self.config.queue_commands_max
-            || state.bytes + bytes > self.config.queue_bytes_max;
+        let full =
+            state.clients.len() >= self.config.queue_commands_max || state.bytes + bytes > self.config.queue_bytes_max;
         if full {
             Err(NotCommitted::Error(ProposeError::Overloaded))
         } else {
@@ -315,10 +307,7 @@ impl ProposalQueue {
     /// Removes a client's command from the queue. Returns false when it was taken for an entry already.
     pub(crate) fn withdraw(&self, ticket: u64) -> bool {
         let mut state = self.state();
-        let Ok(position) = state
-            .clients
-            .binary_search_by_key(&ticket, |queued| queued.ticket)
-        else {
+        let Ok(position) = state.clients.binary_search_by_key(&ticket, |queued| queued.ticket) else {
             return false;
         };
         let Some(withdrawn) = state.clients.remove(position) else {

@@ -250,18 +250,12 @@ mod tests {
                 replies: queue.take_batch().1,
             };
             (0..queued).for_each(|_| submit(&queue, ReplyTo::Discard));
-            in_flight.finish(Err(ClientWriteError::ForwardToLeader(
-                ForwardToLeader::empty(),
-            )));
+            in_flight.finish(Err(ClientWriteError::ForwardToLeader(ForwardToLeader::empty())));
             assert_eq!(queue.progress().0, queued + fast, "the fast ones are back");
             assert_eq!(proposer.awaited(&window), awaited);
 
             queue.take_batch();
-            assert_eq!(
-                proposer.awaited(&window),
-                1,
-                "callers in flight cannot send"
-            );
+            assert_eq!(proposer.awaited(&window), 1, "callers in flight cannot send");
         }
     }
 }

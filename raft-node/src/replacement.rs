@@ -62,12 +62,10 @@ impl Client {
         };
         let reports = self.reports_of_peers().await;
         let is_told = |role: KnownRole| reports.values().any(|report| report.part == role as u32);
-        Some(
-            if is_told(KnownRole::NotVoter) && !is_told(KnownRole::Voter) {
-                Succession::Complete { successor }
-            } else {
-                Succession::Begun { successor }
-            },
-        )
+        Some(if is_told(KnownRole::NotVoter) && !is_told(KnownRole::Voter) {
+            Succession::Complete { successor }
+        } else {
+            Succession::Begun { successor }
+        })
     }
 }

@@ -23,10 +23,7 @@ pub enum ReplayError {
     #[error("group {group}: {source}")]
     Restore { group: u32, source: RestoreError },
     #[error("group {group}: {source}")]
-    UnsupportedEntry {
-        group: u32,
-        source: UnsupportedEntry,
-    },
+    UnsupportedEntry { group: u32, source: UnsupportedEntry },
     #[error("group {group}: {source}")]
     Log { group: u32, source: std::io::Error },
 }
@@ -68,11 +65,7 @@ pub async fn replay<M: Machine>(
         }
         let snapshot_index = applied;
         let unreadable = |source| ReplayError::Log { group, source };
-        let committed = log
-            .read_committed()
-            .await
-            .map_err(unreadable)?
-            .map_or(0, |id| id.index);
+        let committed = log.read_committed().await.map_err(unreadable)?.map_or(0, |id| id.index);
         let last = log.get_log_state().await.map_err(unreadable)?.last_log_id;
         let last = last.map_or(0, |id| id.index);
         while applied < committed {

@@ -59,20 +59,14 @@ impl AsyncRuntime for UsherRuntime {
         tokio::time::sleep_until(deadline.into())
     }
 
-    fn timeout<R, F: Future<Output = R> + OptionalSend>(
-        duration: Duration,
-        future: F,
-    ) -> Self::Timeout<R, F> {
+    fn timeout<R, F: Future<Output = R> + OptionalSend>(duration: Duration, future: F) -> Self::Timeout<R, F> {
         Timeout {
             future: Box::pin(future),
             sleep: Box::pin(Self::sleep(duration)),
         }
     }
 
-    fn timeout_at<R, F: Future<Output = R> + OptionalSend>(
-        deadline: Self::Instant,
-        future: F,
-    ) -> Self::Timeout<R, F> {
+    fn timeout_at<R, F: Future<Output = R> + OptionalSend>(deadline: Self::Instant, future: F) -> Self::Timeout<R, F> {
         Timeout {
             future: Box::pin(future),
             sleep: Box::pin(Self::sleep_until(deadline)),
@@ -109,9 +103,7 @@ impl AsyncRuntime for UsherRuntime {
         F: FnOnce() -> T + Send + 'static,
         T: Send + 'static,
     {
-        tokio::task::spawn_blocking(f)
-            .await
-            .map_err(io::Error::other)
+        tokio::task::spawn_blocking(f).await.map_err(io::Error::other)
     }
 }
 
@@ -173,10 +165,7 @@ impl mpsc::Mpsc for Mpsc {
 
 impl<T: OptionalSend> mpsc::MpscSender<Mpsc, T> for MpscSender<T> {
     async fn send(&self, message: T) -> Result<(), SendError<T>> {
-        self.0
-            .send(message)
-            .await
-            .map_err(|error| SendError(error.0))
+        self.0.send(message).await.map_err(|error| SendError(error.0))
     }
 
     fn downgrade(&self) -> MpscWeakSender<T> {

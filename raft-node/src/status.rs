@@ -56,11 +56,7 @@ pub struct GroupStatus {
 impl GroupStatus {
     pub(crate) fn of(group: &Group) -> Self {
         let metrics = group.metrics();
-        let stopped = metrics
-            .running_state
-            .as_ref()
-            .err()
-            .map(ToString::to_string);
+        let stopped = metrics.running_state.as_ref().err().map(ToString::to_string);
         let role = match metrics.state {
             _ if stopped.is_some() => Role::Stopped,
             ServerState::Leader => Role::Leader,
@@ -79,8 +75,7 @@ impl GroupStatus {
             term: metrics.current_term,
             leader: metrics.current_leader.filter(|node| *node != NO_LEADER),
             role,
-            leads_majority: role == Role::Leader
-                && confirmed.is_ok_and(|it| it.confirmed_ago <= lease * 2),
+            leads_majority: role == Role::Leader && confirmed.is_ok_and(|it| it.confirmed_ago <= lease * 2),
             last_log_index: metrics.last_log_index.unwrap_or(0),
             log_bytes: group.log.bytes(),
             committed: index_of(&metrics.local_committed),

@@ -16,11 +16,7 @@ pub(crate) struct TracedRequest {
 impl TracedRequest {
     /// Begins a span under `cause`; `None` when the command belongs to no trace. Boxed, because most commands
     /// are not traced and carry it through the queue.
-    pub(crate) fn begin(
-        cause: Option<TraceContext>,
-        node: u64,
-        clock: &Arc<dyn Clock>,
-    ) -> Option<Box<Self>> {
+    pub(crate) fn begin(cause: Option<TraceContext>, node: u64, clock: &Arc<dyn Clock>) -> Option<Box<Self>> {
         let span = Span::begin(cause?, "commit", node, clock.now_ms());
         let since = clock.monotonic();
         let clock = clock.clone();

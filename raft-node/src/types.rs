@@ -58,12 +58,7 @@ pub struct Batch {
 
 impl fmt::Display for Batch {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(
-            f,
-            "{} commands at {} ms",
-            self.commands.len(),
-            self.stamp.at_ms
-        )
+        write!(f, "{} commands at {} ms", self.commands.len(), self.stamp.at_ms)
     }
 }
 

@@ -270,9 +270,7 @@ impl<T> Future for Changed<'_, T> {
         if waiting.senders == 0 {
             return Poll::Ready(Err(RecvError(())));
         }
-        let ticket = this
-            .still_queued()
-            .map_or(waiting.next_ticket, |it| it.ticket);
+        let ticket = this.still_queued().map_or(waiting.next_ticket, |it| it.ticket);
         waiting.next_ticket += 1;
         waiting.wakers.insert(ticket, cx.waker().clone());
         this.queued = Some(Queued {
@@ -373,11 +371,7 @@ mod tests {
                 log: log.clone(),
                 number,
             }));
-            assert!(
-                Pin::new(wait)
-                    .poll(&mut Context::from_waker(&waker))
-                    .is_pending()
-            );
+            assert!(Pin::new(wait).poll(&mut Context::from_waker(&waker)).is_pending());
         }
         drop(waits.remove(7));
         sender.publish(1);
@@ -393,15 +387,10 @@ mod tests {
             let log = log.clone();
             Waker::from(Arc::new(LoggingWaker { log, number }))
         });
-        let poll = |wait: &mut Changed<'_, i32>, number: usize| {
-            Pin::new(wait).poll(&mut Context::from_waker(&wakers[number]))
-        };
+        let poll =
+            |wait: &mut Changed<'_, i32>, number: usize| Pin::new(wait).poll(&mut Context::from_waker(&wakers[number]));
         let mut wait = receiver.next_change();
-        assert!(
-            [0, 0, 1, 1]
-                .iter()
-                .all(|it| poll(&mut wait, *it).is_pending())
-        );
+        assert!([0, 0, 1, 1].iter().all(|it| poll(&mut wait, *it).is_pending()));
         sender.publish(1);
         assert_eq!(*log.lock().unwrap(), [1]);
         assert!(matches!(poll(&mut wait, 1), Poll::Ready(Ok(()))));
@@ -416,16 +405,8 @@ mod tests {
         let (sender, mut receiver) = channel(0);
         sender.publish(5);
         let mut cx = Context::from_waker(Waker::noop());
-        assert!(
-            Pin::new(&mut receiver.next_change())
-                .poll(&mut cx)
-                .is_ready()
-        );
-        assert!(
-            Pin::new(&mut receiver.next_change())
-                .poll(&mut cx)
-                .is_pending()
-        );
+        assert!(Pin::new(&mut receiver.next_change()).poll(&mut cx).is_ready());
+        assert!(Pin::new(&mut receiver.next_change()).poll(&mut cx).is_pending());
         drop(sender);
         assert!(matches!(
             Pin::new(&mut receiver.next_change()).poll(&mut cx),

@@ -22,11 +22,7 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 const END_AFTER_FACTOR: u32 = 4;
 
 /// Checks until the task is dropped, or until the node must end, which it publishes to `failed`.
-pub(crate) async fn run(
-    client: Client,
-    wal: Arc<WalCounters>,
-    failed: watch::Sender<Option<Failure>>,
-) {
+pub(crate) async fn run(client: Client, wal: Arc<WalCounters>, failed: watch::Sender<Option<Failure>>) {
     let context = &client.context;
     let limit = Duration::from_millis(context.config.stuck_after_ms);
     if limit.is_zero() {
@@ -45,9 +41,9 @@ pub(crate) async fn run(
         let before = context.health.set_stuck(stuck.clone());
         log_changes(&client, &before, &stuck);
         let end_after = limit * END_AFTER_FACTOR;
-        let fatal = stuck.iter().find(|stuck| {
-            stuck.cause.is_local() && Duration::from_millis(stuck.for_ms) >= end_after
-        });
+        let fatal = stuck
+            .iter()
+            .find(|stuck| stuck.cause.is_local() && Duration::from_millis(stuck.for_ms) >= end_after);
         if let Some(fatal) = fatal {
             let reason = format!("{fatal}: only a restart of this process can help");
             let failure = Failure {
@@ -93,9 +89,7 @@ fn group_progress(group: &Group, limit: Duration, disk_full: bool) -> Progress {
 fn log_changes(client: &Client, before: &[Stuck], now: &[Stuck]) {
     let is_in = |list: &[Stuck], stuck: &Stuck| list.iter().any(|other| other.is_same(stuck));
     for stuck in now.iter().filter(|stuck| !is_in(before, stuck)) {
-        let group = stuck
-            .group
-            .and_then(|group| client.context.groups.get(group));
+        let group = stuck.group.and_then(|group| client.context.groups.get(group));
         let metrics = group.map(|group| group.metrics().to_string());
         tracing::error!(
             group = stuck.group,

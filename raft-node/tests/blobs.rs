@@ -130,10 +130,7 @@ async fn a_node_that_was_down_is_no_copy_and_fetches_what_it_reads() {
     await_links(&cluster, 3).await;
     let three = blobs(&cluster, 3);
     assert!(three.has(restored) && !three.has(key) && !unfinished.exists());
-    assert_eq!(
-        three.read_range(key, 1..3).await,
-        Ok(content(2).slice(1..3))
-    );
+    assert_eq!(three.read_range(key, 1..3).await, Ok(content(2).slice(1..3)));
     three.rescan().await.unwrap();
     assert_eq!(three.usage(BlobKind::Document).bytes, 2 * SIZE as u64);
 
@@ -197,9 +194,6 @@ async fn an_almost_full_disk_takes_no_new_blobs_but_those_that_it_needs() {
     assert_eq!(refused.await, Err(BlobError::DiskFull));
     let (stored, required) = (2, 3);
     let refused = one.store(BlobKind::Document, content(4), Copies::Three);
-    assert_eq!(
-        refused.await,
-        Err(BlobError::TooFewCopies { stored, required })
-    );
+    assert_eq!(refused.await, Err(BlobError::TooFewCopies { stored, required }));
     assert!(three.read(one.list()[0].key).await == Ok(content(4)));
 }

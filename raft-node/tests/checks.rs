@@ -23,11 +23,7 @@ async fn findings(cluster: &Cluster) -> Vec<Finding> {
 async fn await_applied(cluster: &Cluster) {
     let index = cluster.client(1).read_index(0, SOON).await.unwrap();
     for node in 1..=3 {
-        cluster
-            .client(node)
-            .wait_applied(0, index, SOON)
-            .await
-            .unwrap();
+        cluster.client(node).wait_applied(0, index, SOON).await.unwrap();
     }
 }
 
@@ -54,10 +50,7 @@ async fn a_leader_that_differs_is_found_by_the_periodic_check_and_rebuilt() {
     commit(&cluster.client(1), 0, "before").await;
     let leader = cluster.leader(0).await;
     let (other, term) = (leader % 3 + 1, cluster.status(leader, 0).term);
-    eventually("a check", || {
-        (cluster.status(leader, 0).equal_at > 0).then_some(())
-    })
-    .await;
+    eventually("a check", || (cluster.status(leader, 0).equal_at > 0).then_some(())).await;
     commit(&cluster.client(other), 0, &format!("stray:{leader}")).await;
     await_rebuilt(&cluster, leader).await;
     commit(&cluster.client(other), 0, "after").await;
@@ -70,13 +63,7 @@ async fn a_leader_that_differs_is_found_by_the_periodic_check_and_rebuilt() {
     let memory = std::fs::read(evidence.join(format!("00000000-{index:016x}.memory.snap")));
     assert!(String::from_utf8_lossy(&memory.unwrap()).contains(&format!("of node {leader}")));
     std::fs::remove_dir_all(evidence).unwrap();
-    let has_ended = || {
-        cluster
-            .status(leader, 0)
-            .differed_at
-            .is_none()
-            .then_some(())
-    };
+    let has_ended = || cluster.status(leader, 0).differed_at.is_none().then_some(());
     eventually("the end of the alarm", has_ended).await;
 }
 

@@ -125,11 +125,7 @@ impl LinkFaults for Elections {
         }
         if frame.kind == APPEND {
             let lost = self.silent.load(Ordering::Relaxed) && (frame.from, frame.to) == (1, 3);
-            return if lost {
-                Verdict::Drop
-            } else {
-                Verdict::Deliver
-            };
+            return if lost { Verdict::Drop } else { Verdict::Deliver };
         }
         let frame = (frame.from, frame.to, frame.kind);
         self.frames.lock().unwrap().push(frame);
@@ -222,10 +218,7 @@ async fn a_leader_that_receives_nothing_is_replaced_although_it_has_entries_to_r
     assert!(unanswered.await.is_err());
     let follower = leader % 3 + 1;
     eventually("another node leads", || {
-        cluster
-            .status(follower, 0)
-            .leader
-            .filter(|it| *it != leader)
+        cluster.status(follower, 0).leader.filter(|it| *it != leader)
     })
     .await;
     commit(&cluster.client(follower), 0, "after").await;

@@ -21,10 +21,7 @@ const SKIP: Skip = Skip {
     dry_run: false,
     accept_loss: false,
 };
-const DRY_RUN: Skip = Skip {
-    dry_run: true,
-    ..SKIP
-};
+const DRY_RUN: Skip = Skip { dry_run: true, ..SKIP };
 
 /// Three nodes whose group 1 has halted, with the entry and the digest before it.
 async fn halted_cluster(with_snapshot: bool) -> (Cluster, u64, [u8; 32]) {
@@ -94,11 +91,7 @@ async fn a_panic_halts_one_group_until_all_replicas_skip_its_entry() {
         assert_eq!(await_halt(&cluster, node).await, entry);
         cluster.nodes[&node].build_snapshot(1).await.unwrap();
         let status = cluster.status(node, 1);
-        assert_eq!(
-            status.digest,
-            Some((entry - 1, digest)),
-            "nothing is half-changed"
-        );
+        assert_eq!(status.digest, Some((entry - 1, digest)), "nothing is half-changed");
         assert!(status.halt.unwrap().reason.contains(POISON));
     }
     let another = client.skip_entry(1, entry - 1, SKIP, SOON).await;
@@ -136,18 +129,12 @@ async fn a_panic_halts_one_group_until_all_replicas_skip_its_entry() {
 async fn a_corrected_release_applies_the_entry_node_by_node() {
     let (mut cluster, entry, _) = halted_cluster(false).await;
     let saved = cluster.nodes[&1].backup_entries(1, 0, u64::MAX, usize::MAX);
-    assert!(
-        !has_poison(&saved.unwrap()),
-        "a backup ends before the entry"
-    );
+    assert!(!has_poison(&saved.unwrap()), "a backup ends before the entry");
 
     restart(&mut cluster, 1, true).await;
     commit(&cluster.client(1), 1, "the corrected node leads").await;
     let skipped = cluster.client(2).skip_entry(1, entry, SKIP, SOON).await;
-    assert!(
-        matches!(skipped, Err(AdminError::Refused(_))),
-        "it would lose a change"
-    );
+    assert!(matches!(skipped, Err(AdminError::Refused(_))), "it would lose a change");
     restart(&mut cluster, 2, true).await;
     let is_left_behind = || cluster.status(3, 1).halt.filter(|halt| halt.is_left_behind);
     eventually("a majority that goes on", is_left_behind).await;
@@ -184,10 +171,7 @@ async fn an_acknowledged_entry_that_panics_after_an_upgrade_is_not_skipped() {
             tokio::time::sleep(Duration::from_millis(20)).await;
         }
         let skipped = client.skip_entry(1, entry, SKIP, SOON).await;
-        assert!(
-            matches!(skipped, Err(AdminError::Refused(_))),
-            "{skipped:?}"
-        );
+        assert!(matches!(skipped, Err(AdminError::Refused(_))), "{skipped:?}");
         let read = client.read_index(1, SOON).await;
         assert_eq!(read, Err(ReadError::Halted), "the state is not current");
 
@@ -215,19 +199,14 @@ async fn no_replay_applies_a_skipped_entry() {
     let later = commit(&client, 1, "later").await;
     let saved = cluster.nodes[&1].backup_entries(1, 0, u64::MAX, usize::MAX);
     let saved = saved.unwrap();
-    assert!(
-        saved.len() as u64 > later && !has_poison(&saved),
-        "in a backup"
-    );
+    assert!(saved.len() as u64 > later && !has_poison(&saved), "in a backup");
     cluster.nodes[&1].shutdown().await;
     // The copy has no snapshot, whenever the old node ends.
     let (stopped, copy) = (cluster.directory(1), cluster.directory(2));
     copy_directory(&stopped, &copy);
     drop(delay);
 
-    let data = SurvivingData::open(Platform::os(&copy).unwrap())
-        .await
-        .unwrap();
+    let data = SurvivingData::open(Platform::os(&copy).unwrap()).await.unwrap();
     let group = data.group(1).await.unwrap();
     assert!(
         group.snapshot.is_none() && !has_poison(&group.entries),
@@ -239,20 +218,12 @@ async fn no_replay_applies_a_skipped_entry() {
     let platform = Platform::os(&copy).unwrap();
     let corrected = Node::start(cluster.config(1), platform, [(1, machine)].into());
     let corrected = corrected.await.unwrap();
-    let runs = || {
-        corrected
-            .status()
-            .into_iter()
-            .find(|group| group.applied >= later)
-    };
+    let runs = || corrected.status().into_iter().find(|group| group.applied >= later);
     eventually("the replay", runs).await;
     let client = corrected.client();
     assert_eq!(commit(&client, 1, "kept").await, kept);
     assert_eq!(commit(&client, 1, "later").await, later);
-    assert!(
-        commit(&client, 1, POISON).await > later,
-        "with a corrected release"
-    );
+    assert!(commit(&client, 1, POISON).await > later, "with a corrected release");
 }
 
 fn copy_directory(from: &Path, to: &Path) {

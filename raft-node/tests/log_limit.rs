@@ -45,8 +45,7 @@ fn is_stored(dir: &Path, text: &str) -> bool {
             is_stored(&path, text)
         } else {
             // A spare segment can be renamed at any time.
-            std::fs::read(&path)
-                .is_ok_and(|bytes| bytes.windows(text.len()).any(|it| it == text.as_bytes()))
+            std::fs::read(&path).is_ok_and(|bytes| bytes.windows(text.len()).any(|it| it == text.as_bytes()))
         }
     })
 }
@@ -74,12 +73,7 @@ async fn entries_that_are_purged_by_their_time_leave_every_file_of_the_log() {
     node.rewrite_log().await.unwrap();
     assert!(!is_stored(&wal, "erased"));
     assert!(node.backup_entries(0, last, last, usize::MAX).is_err());
-    assert_eq!(
-        node.backup_entries(0, later, later, usize::MAX)
-            .unwrap()
-            .len(),
-        1
-    );
+    assert_eq!(node.backup_entries(0, later, later, usize::MAX).unwrap().len(), 1);
     assert!(is_stored(&wal, "later") && is_stored(&wal, "other group"));
 
     cluster.kill(1);

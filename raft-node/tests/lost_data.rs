@@ -52,8 +52,7 @@ async fn nodes_that_were_restored_from_different_backups_refuse_each_other() {
     cluster.open(1).await;
     cluster.open(3).await;
     for (node, other) in [(1, 3), (3, 1)] {
-        let conflict =
-            eventually("a conflict", || cluster.client(node).origin_conflict(other)).await;
+        let conflict = eventually("a conflict", || cluster.client(node).origin_conflict(other)).await;
         assert!(names_both(&conflict), "{conflict}");
     }
     let proposed = cluster
@@ -65,9 +64,7 @@ async fn nodes_that_were_restored_from_different_backups_refuse_each_other() {
     cluster.open(2).await;
     commit(&cluster.client(1), 0, "sold").await;
     for _ in 0..2 {
-        let failure = tokio::time::timeout(SOON, cluster.nodes[&3].failed())
-            .await
-            .unwrap();
+        let failure = tokio::time::timeout(SOON, cluster.nodes[&3].failed()).await.unwrap();
         assert!(names_both(&failure.reason), "{}", failure.reason);
         assert_eq!(cluster.status(3, 0).last_log_index, RESTORED_INDEX);
         cluster.kill(3);
@@ -119,15 +116,9 @@ async fn two_empty_nodes_neither_initialize_their_cluster_again_nor_count_as_vot
 
     // At once, and when the node knows that it needs a new id.
     let empty = &cluster.nodes[&emptied[0]];
-    assert_eq!(
-        empty.initialize().await,
-        Err(InitializeError::ClusterExists)
-    );
+    assert_eq!(empty.initialize().await, Err(InitializeError::ClusterExists));
     empty.client().entrance().await;
-    assert_eq!(
-        empty.initialize().await,
-        Err(InitializeError::ClusterExists)
-    );
+    assert_eq!(empty.initialize().await, Err(InitializeError::ClusterExists));
     assert!(cluster.status(emptied[0], 0).voters.is_empty());
 
     let lost = LostMajority {
@@ -139,8 +130,5 @@ async fn two_empty_nodes_neither_initialize_their_cluster_again_nor_count_as_vot
         (is_named && !cluster.status(left, 0).leads_majority).then_some(())
     })
     .await;
-    assert_eq!(
-        empty.client().groups_needing_former_data().await,
-        Some(vec![0])
-    );
+    assert_eq!(empty.client().groups_needing_former_data().await, Some(vec![0]));
 }

@@ -72,9 +72,7 @@ async fn the_membership_is_described_by_the_leader_and_changed_conditionally() {
     assert!(seen.settled, "{seen:?}");
     assert_eq!(seen.replicas[&4].matched, seen.last_log_index, "{seen:?}");
     assert!(
-        seen.replicas
-            .values()
-            .all(|replica| replica.heard.is_some()),
+        seen.replicas.values().all(|replica| replica.heard.is_some()),
         "{seen:?}"
     );
 
@@ -88,14 +86,8 @@ async fn the_membership_is_described_by_the_leader_and_changed_conditionally() {
     };
     let old = seen.membership_index - 1;
     let refused = client.change_voters(0, change(old), SOON).await;
-    assert!(
-        matches!(refused, Err(AdminError::Refused(_))),
-        "{refused:?}"
-    );
-    assert_eq!(
-        described(&cluster, 1).await.configs,
-        [BTreeSet::from([1, 2, 3])]
-    );
+    assert!(matches!(refused, Err(AdminError::Refused(_))), "{refused:?}");
+    assert_eq!(described(&cluster, 1).await.configs, [BTreeSet::from([1, 2, 3])]);
     let now = seen.membership_index;
     client.change_voters(0, change(now), SOON).await.unwrap();
     let seen = described(&cluster, 1).await;
@@ -107,10 +99,7 @@ async fn the_membership_is_described_by_the_leader_and_changed_conditionally() {
 
     // Voters cannot be removed this way. A learner can, and a repeated request is harmless.
     let refused = client.remove_learner(0, leader, SOON).await;
-    assert!(
-        matches!(refused, Err(AdminError::Refused(_))),
-        "{refused:?}"
-    );
+    assert!(matches!(refused, Err(AdminError::Refused(_))), "{refused:?}");
     client.remove_learner(0, removed, SOON).await.unwrap();
     client.remove_learner(0, removed, SOON).await.unwrap();
     assert!(!described(&cluster, 1).await.replicas.contains_key(&removed));
@@ -118,8 +107,7 @@ async fn the_membership_is_described_by_the_leader_and_changed_conditionally() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_node_outside_the_group_reaches_the_leader_through_any_member_and_never_another_cluster()
-{
+async fn a_node_outside_the_group_reaches_the_leader_through_any_member_and_never_another_cluster() {
     let (mut cluster, _) = three_nodes_and_an_address().await;
     // Node 1 does not lead, and answers with the leader and its address.
     for _ in 0..40 {
@@ -134,21 +122,13 @@ async fn a_node_outside_the_group_reaches_the_leader_through_any_member_and_neve
     cluster.open(4).await;
     let outsider = cluster.client(4);
     let hello = Bytes::from("hello");
-    let alone = outsider
-        .propose(0, hello.clone(), Duration::from_secs(1))
-        .await;
+    let alone = outsider.propose(0, hello.clone(), Duration::from_secs(1)).await;
     assert_eq!(alone, Err(ProposeError::NoLeader));
     // Found by the simulator (seeds 2, 29 and 59): the leader of the system group may not be a member of
     // every shard yet. It knew no leader there, and so could never become a member.
     let seen = outsider.describe(0, SOON).await.unwrap();
-    assert!(
-        seen.leader.is_some() && !seen.replicas.contains_key(&4),
-        "{seen:?}"
-    );
-    let committed = outsider
-        .propose_via_any_member(0, hello, SOON)
-        .await
-        .unwrap();
+    assert!(seen.leader.is_some() && !seen.replicas.contains_key(&4), "{seen:?}");
+    let committed = outsider.propose_via_any_member(0, hello, SOON).await.unwrap();
     eventually("a member has applied it", || {
         (cluster.status(1, 0).applied >= committed.index).then_some(())
     })

@@ -60,14 +60,11 @@ async fn commit_eventually(cluster: &Cluster, command: &'static [u8]) {
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
     };
-    tokio::time::timeout(Duration::from_secs(20), committed)
-        .await
-        .unwrap();
+    tokio::time::timeout(Duration::from_secs(20), committed).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_leader_whose_disk_is_full_transfers_its_leadership_and_may_lead_again_once_there_is_space()
- {
+async fn a_leader_whose_disk_is_full_transfers_its_leadership_and_may_lead_again_once_there_is_space() {
     let (cluster, disks) = on_simulated_disks(StorageOptions::default(), None).await;
     let full = cluster.leader(1).await;
     let other = full % 3 + 1;
@@ -82,10 +79,7 @@ async fn a_leader_whose_disk_is_full_transfers_its_leadership_and_may_lead_again
     .await;
     let space = cluster.nodes[&full].health().disk_space();
     assert_eq!(space.level(), SpaceLevel::Short);
-    assert!(
-        cluster.nodes[&other].has_disk_space(),
-        "the leader has space"
-    );
+    assert!(cluster.nodes[&other].has_disk_space(), "the leader has space");
     commit(&cluster.client(full), 1, "2 meanwhile").await;
     // By then all nodes have exchanged health reports.
     tokio::time::sleep(Duration::from_secs(3)).await;
@@ -94,16 +88,9 @@ async fn a_leader_whose_disk_is_full_transfers_its_leadership_and_may_lead_again
     assert!(back.contains("its disk is full"), "{back}");
 
     disks[&full].set_quota(None);
-    eventually("space", || {
-        (space.level() == SpaceLevel::Ample).then_some(())
-    })
-    .await;
+    eventually("space", || (space.level() == SpaceLevel::Ample).then_some(())).await;
     eventually("it may lead again", || {
-        cluster.nodes[&full]
-            .health()
-            .unfit()
-            .is_none()
-            .then_some(())
+        cluster.nodes[&full].health().unfit().is_none().then_some(())
     })
     .await;
     cluster.converge(1).await;
@@ -125,9 +112,7 @@ async fn no_leadership_is_transferred_to_a_node_that_stops() {
         status.leader.filter(|leader| *leader != stopping)
     })
     .await;
-    let back = cluster.nodes[&target]
-        .transfer_leadership(1, stopping)
-        .await;
+    let back = cluster.nodes[&target].transfer_leadership(1, stopping).await;
     let back = back.unwrap_err().to_string();
     assert!(back.contains("it is being stopped"), "{back}");
     commit(&cluster.client(stopping), 1, "2 while it stops").await;
@@ -145,19 +130,14 @@ async fn commands_are_refused_while_no_disk_has_space_and_accepted_afterwards() 
     let refused = async {
         loop {
             let command = Bytes::from_static(b"2 meanwhile");
-            let proposed = cluster
-                .client(1)
-                .propose(1, command, Duration::from_secs(1))
-                .await;
+            let proposed = cluster.client(1).propose(1, command, Duration::from_secs(1)).await;
             if proposed == Err(ProposeError::DiskFull) {
                 return;
             }
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
     };
-    tokio::time::timeout(Duration::from_secs(20), refused)
-        .await
-        .unwrap();
+    tokio::time::timeout(Duration::from_secs(20), refused).await.unwrap();
     // The refusal comes from the leader itself, and its peers learn of its disk from its next health report. Before that
     // report, the leadership may also have moved to a node whose disk seemed to have space.
     eventually("no node offers space", || {
@@ -165,10 +145,7 @@ async fn commands_are_refused_while_no_disk_has_space_and_accepted_afterwards() 
         nodes.all(|node| !node.has_disk_space()).then_some(())
     })
     .await;
-    let read = cluster
-        .client(2)
-        .read_index(1, Duration::from_secs(5))
-        .await;
+    let read = cluster.client(2).read_index(1, Duration::from_secs(5)).await;
     assert!(read.is_ok(), "reads go on: {read:?}");
 
     disks.values().for_each(|disk| disk.set_quota(None));
@@ -193,20 +170,11 @@ async fn writes_wait_while_the_disks_are_completely_full_and_no_node_ends() {
             number += 1;
             let command = Bytes::from(format!("{number} {}", "x".repeat(300)));
             // Refused, or unknown: the outcome does not matter here.
-            let _ = cluster
-                .client(1)
-                .propose(1, command, Duration::from_millis(500))
-                .await;
-            let spaces = cluster
-                .nodes
-                .values()
-                .map(|node| node.health().disk_space());
+            let _ = cluster.client(1).propose(1, command, Duration::from_millis(500)).await;
+            let spaces = cluster.nodes.values().map(|node| node.health().disk_space());
             let (waits, scarce) = spaces.fold((0, 0), |(waits, scarce), space| {
                 let is_scarce = usize::from(space.level() == SpaceLevel::Scarce);
-                (
-                    waits + usize::from(space.waiting_writes() > 0),
-                    scarce + is_scarce,
-                )
+                (waits + usize::from(space.waiting_writes() > 0), scarce + is_scarce)
             });
             if waits >= 2 && scarce >= 2 {
                 return;
@@ -246,11 +214,7 @@ async fn a_node_whose_disk_hangs_is_reported_as_stuck_and_ends_and_the_others_co
     // A disk that hangs for a short time has no consequences.
     let _ = cluster
         .client(2)
-        .propose(
-            1,
-            Bytes::from_static(b"1 meanwhile"),
-            Duration::from_secs(1),
-        )
+        .propose(1, Bytes::from_static(b"1 meanwhile"), Duration::from_secs(1))
         .await;
     disks[&1].hang_syncs(false);
     eventually("it makes progress", || {
@@ -263,11 +227,7 @@ async fn a_node_whose_disk_hangs_is_reported_as_stuck_and_ends_and_the_others_co
     // One command is enough, because no write of this node completes.
     let _ = cluster
         .client(1)
-        .propose(
-            1,
-            Bytes::from_static(b"3 meanwhile"),
-            Duration::from_secs(1),
-        )
+        .propose(1, Bytes::from_static(b"3 meanwhile"), Duration::from_secs(1))
         .await;
     let stuck = eventually("it is reported as stuck", || {
         let stuck = cluster.nodes[&1].health().stuck();
@@ -311,8 +271,7 @@ impl Clock for OffsetClock {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_node_whose_clock_is_wrong_transfers_its_leadership_and_recovers_when_the_clock_is_corrected()
- {
+async fn a_node_whose_clock_is_wrong_transfers_its_leadership_and_recovers_when_the_clock_is_corrected() {
     let mut cluster = Cluster::prepare(3, vec![1], Arc::new(|_| {}), Vec::new());
     let ahead_ms = Arc::new(AtomicI64::new(0));
     let offset = ahead_ms.clone();
@@ -341,16 +300,10 @@ async fn a_node_whose_clock_is_wrong_transfers_its_leadership_and_recovers_when_
     })
     .await;
     assert!(cluster.nodes[&1].health().clock_is_far());
-    assert!(
-        !cluster.nodes[&2].health().clock_is_far(),
-        "most peers agree with it"
-    );
+    assert!(!cluster.nodes[&2].health().clock_is_far(), "most peers agree with it");
     let seen = eventually("an answer", || {
         let clocks = cluster.nodes[&2].health().clocks();
-        clocks
-            .get(&1)
-            .copied()
-            .filter(|clock| clock.ahead_ms < -30_000)
+        clocks.get(&1).copied().filter(|clock| clock.ahead_ms < -30_000)
     })
     .await;
     assert!(
@@ -383,10 +336,7 @@ async fn a_voter_that_lost_its_data_ends_instead_of_taking_part() {
     cluster.open(3).await;
     let failure = tokio::time::timeout(Duration::from_secs(20), cluster.nodes[&3].failed()).await;
     let failure = failure.expect("it ends");
-    assert!(
-        failure.reason.contains("node 3 votes in this cluster"),
-        "{failure:?}"
-    );
+    assert!(failure.reason.contains("node 3 votes in this cluster"), "{failure:?}");
     let status = cluster.status(3, 1);
     assert_eq!(
         (status.term, status.last_log_index),
@@ -401,10 +351,7 @@ async fn a_majority_can_initialize_a_cluster_and_absent_members_are_admitted_lat
     let mut cluster = Cluster::prepare(3, vec![0], Arc::new(|_| {}), Vec::new());
     cluster.open(1).await;
     let refused = cluster.nodes[&1].initialize().await.unwrap_err();
-    assert!(
-        refused.to_string().contains("nodes [2, 3] do not answer"),
-        "{refused}"
-    );
+    assert!(refused.to_string().contains("nodes [2, 3] do not answer"), "{refused}");
     assert_eq!(cluster.status(1, 0).voters.len(), 0, "nothing was changed");
     cluster.open(2).await;
     cluster.nodes[&1].initialize().await.unwrap();
@@ -448,8 +395,5 @@ async fn an_idle_leader_passes_its_groups_on_or_else_refuses_commands() {
     cluster.nodes.values().for_each(|node| node.set_idle(false));
     let afterwards = commit(&client, 1, "3 afterwards").await;
     let first_applied = commit(&client, 1, "2 refused").await;
-    assert!(
-        first_applied > afterwards,
-        "the refused command was applied"
-    );
+    assert!(first_applied > afterwards, "the refused command was applied");
 }

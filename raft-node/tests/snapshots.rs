@@ -159,10 +159,7 @@ async fn a_new_replica_catches_up_with_1_gib_over_a_link_that_needs_five_minutes
     let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
     let peak = peak.and_then(|peak| peak.split_whitespace().next());
     let peak_mib = peak.unwrap().parse::<u64>().unwrap() >> 10;
-    println!(
-        "{:.0?}; peak memory of both nodes: {peak_mib} MiB",
-        began.elapsed()
-    );
+    println!("{:.0?}; peak memory of both nodes: {peak_mib} MiB", began.elapsed());
     assert!(peak_mib < 256);
 }
 
@@ -182,9 +179,7 @@ async fn a_stalled_transfer_is_given_up_by_both_ends_and_repeated() {
 async fn a_snapshot_that_turns_out_damaged_while_it_is_sent_is_replaced() {
     let mut cluster = leader_with_snapshot(6, 60_000).await;
     damage_snapshot(&cluster).await;
-    Link::new(1_000 * MIB, false)
-        .add_learner(&mut cluster)
-        .await;
+    Link::new(1_000 * MIB, false).add_learner(&mut cluster).await;
     commit(&cluster.client(1), 0, "the leader goes on").await;
     cluster.converge(0).await;
     assert_eq!(cluster.status(1, 0).stopped, None);

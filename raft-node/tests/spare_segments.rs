@@ -126,33 +126,23 @@ async fn a_batch_waits_for_one_step_of_preparing_the_next_segment_at_most() {
         segment_bytes: SEGMENT,
         ..StorageOptions::default()
     };
-    let storage = Storage::open(platform, CLUSTER, NODE, options.clone())
-        .await
-        .unwrap();
+    let storage = Storage::open(platform, CLUSTER, NODE, options.clone()).await.unwrap();
     let (mut log, _) = storage.group(1);
     written.lock().unwrap().clear();
     for index in 1..=1_600 {
         let command = Bytes::from(vec![index as u8; 2_048]);
-        append_durably(&mut log, vec![entry(1, index, command)])
-            .await
-            .unwrap();
+        append_durably(&mut log, vec![entry(1, index, command)]).await.unwrap();
     }
     let all = contents(&mut log).await;
     storage.close().await;
 
     let written = std::mem::take(&mut *written.lock().unwrap());
     let zeroed: usize = written.iter().map(spare_bytes).sum();
-    assert!(
-        zeroed >= 2 * SEGMENT,
-        "the log filled several segments: {zeroed}"
-    );
+    assert!(zeroed >= 2 * SEGMENT, "the log filled several segments: {zeroed}");
     let pauses = written.split(|write| *write == Written::Log);
     let longest = pauses.map(|writes| writes.iter().map(spare_bytes).sum::<usize>());
     let longest = longest.max().unwrap();
-    assert!(
-        longest <= 2 * SEGMENT / 64,
-        "{longest} bytes between two batches"
-    );
+    assert!(longest <= 2 * SEGMENT / 64, "{longest} bytes between two batches");
 
     let storage = Storage::open(sim_platform(&disk), CLUSTER, NODE, options)
         .await

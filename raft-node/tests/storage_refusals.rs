@@ -23,21 +23,14 @@ async fn intact_directory() -> SimDisk {
             .unwrap();
     }
     let (mut log, snapshots) = storage.group(2);
-    append_durably(
-        &mut log,
-        vec![entry(1, 0, "a"), entry(1, 1, "b"), entry(1, 2, "c")],
-    )
-    .await
-    .unwrap();
+    append_durably(&mut log, vec![entry(1, 0, "a"), entry(1, 1, "b"), entry(1, 2, "c")])
+        .await
+        .unwrap();
     save_snapshot(&snapshots, log_id(1, 1)).await.unwrap();
     log.purge(log_id(1, 1)).await.unwrap();
     storage.close().await;
     assert!(segments(&disk).len() >= 3);
-    open(&disk)
-        .await
-        .expect("the directory is intact")
-        .close()
-        .await;
+    open(&disk).await.expect("the directory is intact").close().await;
     disk
 }
 
@@ -77,9 +70,7 @@ async fn damage_before_valid_records_is_refused_and_reported_with_file_offset_an
     assert_error!(error, StorageError::Damaged { path: at, offset: reported, group: Some(1), .. }
         if *at == path && *reported == offset as u64);
     assert!(
-        message.contains(&path)
-            && message.contains("group 1")
-            && message.contains("usher start --replace"),
+        message.contains(&path) && message.contains("group 1") && message.contains("usher start --replace"),
         "{message}"
     );
 
@@ -152,10 +143,7 @@ async fn the_directory_of_another_node_or_another_cluster_is_refused() {
 async fn a_missing_truncated_or_changed_snapshot_is_refused() {
     let disk = intact_directory().await;
     let paths = disk.paths();
-    let path = paths
-        .iter()
-        .find(|path| path.starts_with("snapshots/"))
-        .unwrap();
+    let path = paths.iter().find(|path| path.starts_with("snapshots/")).unwrap();
 
     let missing = disk.fork(1);
     missing.delete(path);
@@ -211,35 +199,21 @@ async fn a_newer_snapshot_replaces_the_older_one_and_an_older_one_is_not_saved()
 #[tokio::test]
 async fn a_directory_in_use_is_refused_and_the_error_names_the_other_process() {
     let root = tempfile::tempdir().unwrap();
-    let storage = open_os(root.path(), StorageOptions::default())
-        .await
-        .unwrap();
+    let storage = open_os(root.path(), StorageOptions::default()).await.unwrap();
     let (mut log, _) = storage.group(1);
-    append_durably(&mut log, vec![entry(1, 0, "first")])
-        .await
-        .unwrap();
+    append_durably(&mut log, vec![entry(1, 0, "first")]).await.unwrap();
 
-    let error = open_os(root.path(), StorageOptions::default())
-        .await
-        .err()
-        .unwrap();
+    let error = open_os(root.path(), StorageOptions::default()).await.err().unwrap();
     let message = error.to_string();
     assert_error!(error, StorageError::InUse { .. });
-    assert!(
-        message.contains(&std::process::id().to_string()),
-        "{message}"
-    );
+    assert!(message.contains(&std::process::id().to_string()), "{message}");
 
     storage.close().await;
-    let storage = open_os(root.path(), StorageOptions::default())
-        .await
-        .unwrap();
+    let storage = open_os(root.path(), StorageOptions::default()).await.unwrap();
     let (mut log, _) = storage.group(1);
     assert_eq!(contents(&mut log).await.entries.len(), 1);
     storage.close().await;
-    let error = append_durably(&mut log, vec![entry(1, 1, "late")])
-        .await
-        .unwrap_err();
+    let error = append_durably(&mut log, vec![entry(1, 1, "late")]).await.unwrap_err();
     assert_eq!(error.kind(), std::io::ErrorKind::BrokenPipe, "{error}");
 }
 

@@ -79,18 +79,11 @@ impl RaftStateMachine<TypeConfig> for Counter {
         let parts = vec![Bytes::copy_from_slice(&self.applied.to_le_bytes())];
         Builder {
             snapshots: self.snapshots.clone(),
-            snapshot: Snapshot {
-                meta,
-                snapshot: parts,
-            },
+            snapshot: Snapshot { meta, snapshot: parts },
         }
     }
 
-    async fn install_snapshot(
-        &mut self,
-        meta: &SnapshotMeta,
-        parts: Vec<Bytes>,
-    ) -> Result<(), io::Error> {
+    async fn install_snapshot(&mut self, meta: &SnapshotMeta, parts: Vec<Bytes>) -> Result<(), io::Error> {
         self.applied = u64::from_le_bytes(parts[0].as_ref().try_into().map_err(io::Error::other)?);
         self.last = meta.last_log_id;
         self.membership = meta.last_membership.clone();
@@ -109,9 +102,7 @@ enum TestDisk {
 }
 
 impl StoreBuilder<TypeConfig, LogStore, Counter, (Storage, TempDir)> for TestDisk {
-    async fn build(
-        &self,
-    ) -> Result<((Storage, TempDir), LogStore, Counter), StorageError<TypeConfig>> {
+    async fn build(&self) -> Result<((Storage, TempDir), LogStore, Counter), StorageError<TypeConfig>> {
         let root = tempfile::tempdir().unwrap();
         let os = Platform::os(root.path()).unwrap();
         let platform = match self {

@@ -9,9 +9,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use raft_node::link_faults::{FrameInfo, LinkFaults, Verdict};
-use raft_node::{
-    InitializeError, LeaderTask, Leadership, ProposeError, ReadError, Role, VoterChange,
-};
+use raft_node::{InitializeError, LeaderTask, Leadership, ProposeError, ReadError, Role, VoterChange};
 use toy::{Adjust, Cluster, commit, eventually};
 
 use crate::toy;
@@ -48,10 +46,7 @@ async fn acknowledged_commands_are_read_everywhere_and_survive_the_death_of_thei
     // An orderly leadership transfer, and then the death of the new leader.
     let old = cluster.leader(0).await;
     let target = if old == 3 { 1 } else { old + 1 };
-    cluster.nodes[&old]
-        .transfer_leadership(0, target)
-        .await
-        .unwrap();
+    cluster.nodes[&old].transfer_leadership(0, target).await.unwrap();
     eventually("the transfer target leads", || {
         (cluster.status(target, 0).role == Role::Leader).then_some(())
     })
@@ -114,17 +109,11 @@ async fn a_node_that_was_down_until_the_log_was_purged_catches_up_with_a_snapsho
     let status = cluster.converge(0).await;
     assert!(status.applied > 150);
     let returned = cluster.status(away, 0);
-    assert!(
-        returned.snapshot_index > held,
-        "it received a snapshot: {returned:?}"
-    );
+    assert!(returned.snapshot_index > held, "it received a snapshot: {returned:?}");
 
     let feed = cluster.feed(leader, 0).await;
     assert!(feed.len() > 150);
-    assert!(
-        cluster.feed(away, 0).await.starts_with(&feed),
-        "it was fetched"
-    );
+    assert!(cluster.feed(away, 0).await.starts_with(&feed), "it was fetched");
 
     // It restarts from its own snapshot and the log behind it.
     cluster.kill(away);
@@ -188,10 +177,7 @@ async fn due_commands_are_proposed_in_time_and_leader_tasks_end_with_the_leaders
     let first_term = task.terms.lock().unwrap()[0];
     let old = cluster.leader(0).await;
     let target = if old == 3 { 1 } else { old + 1 };
-    cluster.nodes[&old]
-        .transfer_leadership(0, target)
-        .await
-        .unwrap();
+    cluster.nodes[&old].transfer_leadership(0, target).await.unwrap();
     eventually("the leader task of a later term", || {
         let terms = task.terms.lock().unwrap();
         (terms.len() > 1 && task.ended.load(Ordering::SeqCst) == terms.len() as u64 - 1)
@@ -209,13 +195,7 @@ async fn every_error_but_outcome_unknown_means_that_the_command_was_not_proposed
     let at_the_edge = Bytes::from(vec![b'x'; 100]);
     client.propose(0, at_the_edge, SOON).await.unwrap();
     let too_large = client.propose(0, Bytes::from(vec![b'x'; 101]), SOON).await;
-    assert_eq!(
-        too_large,
-        Err(ProposeError::TooLarge {
-            bytes: 101,
-            max: 100
-        })
-    );
+    assert_eq!(too_large, Err(ProposeError::TooLarge { bytes: 101, max: 100 }));
     let elsewhere = client.propose(9, Bytes::from("x"), SOON).await;
     assert_eq!(elsewhere, Err(ProposeError::Stopped));
 
@@ -228,10 +208,7 @@ async fn every_error_but_outcome_unknown_means_that_the_command_was_not_proposed
     let short = Duration::from_millis(300);
     let lost = alone.propose(0, Bytes::from("lost?"), short).await;
     assert!(
-        matches!(
-            lost,
-            Err(ProposeError::OutcomeUnknown | ProposeError::NoLeader)
-        ),
+        matches!(lost, Err(ProposeError::OutcomeUnknown | ProposeError::NoLeader)),
         "{lost:?}"
     );
     let read = alone.read_index(0, short).await;
@@ -300,10 +277,7 @@ async fn lost_duplicated_and_delayed_messages_change_no_outcome() {
     }
     for caller in callers {
         let firsts = caller.await.unwrap();
-        assert!(
-            firsts.is_sorted(),
-            "each caller's commands keep their order"
-        );
+        assert!(firsts.is_sorted(), "each caller's commands keep their order");
     }
     cluster.converge(0).await;
 }
@@ -398,11 +372,7 @@ async fn the_staleness_of_a_replica_grows_while_no_quorum_confirms_the_leader() 
     for node in [1, 2, 3] {
         eventually("a replica is fresh", || is_fresh(&cluster, node)).await;
     }
-    assert_eq!(
-        cluster.nodes[&1].staleness_ms(9),
-        u64::MAX,
-        "an unknown group"
-    );
+    assert_eq!(cluster.nodes[&1].staleness_ms(9), u64::MAX, "an unknown group");
 
     let leader = cluster.leader(0).await;
     let followers: Vec<u64> = [1, 2, 3].into_iter().filter(|n| *n != leader).collect();
@@ -410,10 +380,7 @@ async fn the_staleness_of_a_replica_grows_while_no_quorum_confirms_the_leader() 
     cluster.kill(followers[1]);
     tokio::time::sleep(Duration::from_millis(2_000)).await;
     let staleness_ms = cluster.nodes[&leader].staleness_ms(0);
-    assert!(
-        staleness_ms >= 1_500,
-        "a leader without followers: {staleness_ms} ms"
-    );
+    assert!(staleness_ms >= 1_500, "a leader without followers: {staleness_ms} ms");
 
     cluster.open(followers[0]).await;
     commit(&cluster.client(leader), 0, "again").await;

@@ -69,9 +69,7 @@ fn a_node_refuses_its_own_certificate_when_its_peers_would() {
 async fn nodes_with_certificates_replicate_and_a_connection_without_tls_is_closed() {
     let root = tempfile::tempdir().unwrap();
     let directories = tls_directories(root.path(), &Authority::new("ours"));
-    let tls = directories
-        .iter()
-        .map(|(n, directory)| (*n, Some(directory.load(*n))));
+    let tls = directories.iter().map(|(n, directory)| (*n, Some(directory.load(*n))));
     let cluster = Cluster::start(3, vec![0], with(tls.collect())).await;
     for node in [1, 2, 3] {
         commit(&cluster.client(node), 0, &format!("by {node}")).await;
@@ -79,10 +77,7 @@ async fn nodes_with_certificates_replicate_and_a_connection_without_tls_is_close
     cluster.converge(0).await;
 
     let mut stream = TcpStream::connect(&cluster.peers[&1]).await.unwrap();
-    stream
-        .write_all(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n")
-        .await
-        .unwrap();
+    stream.write_all(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n").await.unwrap();
     let mut answer = Vec::new();
     let ended = tokio::time::timeout(Duration::from_secs(10), stream.read_to_end(&mut answer));
     // The connection may also be reset.
@@ -217,9 +212,7 @@ async fn stay_silent(address: String) {
 async fn silent_connections_do_not_keep_peers_out() {
     let root = tempfile::tempdir().unwrap();
     let directories = tls_directories(root.path(), &Authority::new("ours"));
-    let tls = directories
-        .iter()
-        .map(|(n, directory)| (*n, Some(directory.load(*n))));
+    let tls = directories.iter().map(|(n, directory)| (*n, Some(directory.load(*n))));
     let mut cluster = Cluster::prepare(2, vec![0], with(tls.collect()), Vec::new());
     cluster.open(1).await;
     let mut silent = JoinSet::new();

@@ -83,15 +83,9 @@ impl Model {
 
 /// Runs a node until its power is cut: random votes, appends, truncations, snapshots and purges of several
 /// groups. Only some of the appends are awaited.
-async fn run_until_power_cut(
-    storage: &Storage,
-    models: &mut BTreeMap<u32, Model>,
-    rng: &mut SplitMix64,
-) {
-    let mut views: BTreeMap<u32, (LogStore, SnapshotStore)> = models
-        .keys()
-        .map(|group| (*group, storage.group(*group)))
-        .collect();
+async fn run_until_power_cut(storage: &Storage, models: &mut BTreeMap<u32, Model>, rng: &mut SplitMix64) {
+    let mut views: BTreeMap<u32, (LogStore, SnapshotStore)> =
+        models.keys().map(|group| (*group, storage.group(*group))).collect();
     let mut pending = Vec::new();
     for step in 0..60 {
         // Group 0 is nearly idle: without compaction its entries would keep all segments alive.
@@ -131,10 +125,7 @@ async fn run_until_power_cut(
                 };
                 let upto_term = model.latest().entries[&upto].0;
                 model.committed = model.committed.max(Some(upto));
-                if save_snapshot(snapshots, log_id(upto_term, upto))
-                    .await
-                    .is_err()
-                {
+                if save_snapshot(snapshots, log_id(upto_term, upto)).await.is_err() {
                     return;
                 }
                 model.change(|contents| {
@@ -156,8 +147,7 @@ async fn run_until_power_cut(
                 let mut state = 0;
                 for _ in 0..count {
                     let index = model.latest().last.map_or(0, |(_, index)| index + 1);
-                    let mut command =
-                        format!("{group}/{}/{index}/{step}/", model.term).into_bytes();
+                    let mut command = format!("{group}/{}/{index}/{step}/", model.term).into_bytes();
                     command.resize(command.len() + rng.below(900) as usize, step as u8);
                     let (term, command) = (model.term, Bytes::from(command));
                     entries.push(entry(term, index, command.clone()));
@@ -205,9 +195,7 @@ async fn acknowledged_votes_and_entries_survive_a_killed_process_with_a_volatile
 }
 
 async fn crash_repeatedly(cache: Cache) {
-    let seeds = std::env::var("CRASH_SEEDS")
-        .ok()
-        .and_then(|count| count.parse().ok());
+    let seeds = std::env::var("CRASH_SEEDS").ok().and_then(|count| count.parse().ok());
     for seed in 0..seeds.unwrap_or(150) {
         let mut rng = SplitMix64(seed);
         let disk = SimDisk::new(seed);
@@ -243,9 +231,7 @@ async fn crash_repeatedly(cache: Cache) {
             ];
             disk.crash(modes[rng.below(4) as usize]);
         }
-        let storage = open(&disk)
-            .await
-            .unwrap_or_else(|error| panic!("seed {seed}: {error}"));
+        let storage = open(&disk).await.unwrap_or_else(|error| panic!("seed {seed}: {error}"));
         for (group, model) in &mut models {
             model.recover(contents(&mut storage.group(*group).0).await);
         }
@@ -319,13 +305,7 @@ async fn a_log_truncated_at_any_byte_keeps_exactly_the_records_before() {
 async fn any_flipped_bit_is_refused_or_changes_nothing() {
     let (disk, whole, _) = closed_log().await;
     let path = segments(&disk).pop().unwrap();
-    let used = disk
-        .read(&path)
-        .unwrap()
-        .iter()
-        .rposition(|byte| *byte != 0)
-        .unwrap()
-        + 1;
+    let used = disk.read(&path).unwrap().iter().rposition(|byte| *byte != 0).unwrap() + 1;
     let mut refused = 0;
     for bit in 0..used * 8 {
         let damaged = disk.fork(bit as u64);
@@ -338,9 +318,7 @@ async fn any_flipped_bit_is_refused_or_changes_nothing() {
                     "bit {bit} changed the contents"
                 );
             }
-            Err(StorageError::Damaged { .. } | StorageError::UnsupportedVersion { .. }) => {
-                refused += 1
-            }
+            Err(StorageError::Damaged { .. } | StorageError::UnsupportedVersion { .. }) => refused += 1,
             Err(error) => panic!("bit {bit}: {error}"),
         }
     }
@@ -366,9 +344,7 @@ async fn an_idle_group_does_not_keep_the_segments_of_a_busy_one_alive() {
             .await
             .unwrap();
         if index % 10 == 9 {
-            save_snapshot(&snapshots, log_id(1, index - 5))
-                .await
-                .unwrap();
+            save_snapshot(&snapshots, log_id(1, index - 5)).await.unwrap();
             busy.purge(log_id(1, index - 5)).await.unwrap();
         }
     }
@@ -427,14 +403,10 @@ async fn a_commit_mark_never_exceeds_the_durable_log() {
         .await
         .unwrap();
     log.save_committed(Some(log_id(1, 1))).await.unwrap();
-    append_durably(&mut log, vec![entry(1, 2, "c")])
-        .await
-        .unwrap();
+    append_durably(&mut log, vec![entry(1, 2, "c")]).await.unwrap();
     // A quorum of other nodes may have synced entries that this node has yet to write.
     log.save_committed(Some(log_id(1, 9))).await.unwrap();
-    append_durably(&mut log, vec![entry(1, 3, "d")])
-        .await
-        .unwrap();
+    append_durably(&mut log, vec![entry(1, 3, "d")]).await.unwrap();
     disk.crash(CrashMode::LoseUnsynced);
     let storage = open(&disk).await.unwrap();
     let (mut log, _) = storage.group(1);
@@ -443,11 +415,7 @@ async fn a_commit_mark_never_exceeds_the_durable_log() {
     storage.close().await;
     let storage = open(&disk).await.unwrap();
     let committed = storage.group(1).0.read_committed().await.unwrap();
-    assert_eq!(
-        committed,
-        Some(log_id(1, 3)),
-        "closing the log writes the last mark"
-    );
+    assert_eq!(committed, Some(log_id(1, 3)), "closing the log writes the last mark");
 }
 
 #[tokio::test]
@@ -455,15 +423,11 @@ async fn after_a_failed_sync_nothing_is_acknowledged() {
     let disk = SimDisk::new(5);
     let storage = open(&disk).await.unwrap();
     let (mut log, _) = storage.group(1);
-    append_durably(&mut log, vec![entry(1, 0, "kept")])
-        .await
-        .unwrap();
+    append_durably(&mut log, vec![entry(1, 0, "kept")]).await.unwrap();
     let kept = contents(&mut log).await;
 
     disk.fail_next_sync();
-    let error = append_durably(&mut log, vec![entry(1, 1, "lost")])
-        .await
-        .unwrap_err();
+    let error = append_durably(&mut log, vec![entry(1, 1, "lost")]).await.unwrap_err();
     assert!(error.to_string().contains("injected"), "{error}");
     // The next sync would succeed without covering the lost pages.
     append_durably(&mut log, vec![entry(1, 2, "refused")])
@@ -525,11 +489,7 @@ async fn an_entry_larger_than_a_segment_gets_a_larger_segment() {
     let (mut log, _) = storage.group(1);
     append_durably(
         &mut log,
-        vec![
-            entry(1, 0, "small"),
-            entry(1, 1, vec![8; 50_000]),
-            entry(1, 2, "small"),
-        ],
+        vec![entry(1, 0, "small"), entry(1, 1, vec![8; 50_000]), entry(1, 2, "small")],
     )
     .await
     .unwrap();
@@ -546,9 +506,7 @@ async fn the_rest_of_a_torn_write_does_not_reappear_after_a_later_record() {
     let disk = SimDisk::new(8);
     let storage = open(&disk).await.unwrap();
     let (mut log, _) = storage.group(1);
-    append_durably(&mut log, vec![entry(1, 0, "zero")])
-        .await
-        .unwrap();
+    append_durably(&mut log, vec![entry(1, 0, "zero")]).await.unwrap();
     append_durably(&mut log, vec![entry(1, 1, "one"), entry(1, 2, "two")])
         .await
         .unwrap();
@@ -575,9 +533,7 @@ async fn the_rest_of_a_torn_write_does_not_reappear_after_a_later_record() {
         Some((1, 0)),
         "all of the torn write is gone"
     );
-    append_durably(&mut log, vec![entry(2, 1, "own")])
-        .await
-        .unwrap();
+    append_durably(&mut log, vec![entry(2, 1, "own")]).await.unwrap();
     disk.crash(CrashMode::LoseUnsynced);
     let storage = open(&disk).await.unwrap();
     assert_eq!(contents(&mut storage.group(1).0).await.last, Some((2, 1)));
@@ -588,11 +544,7 @@ async fn no_snapshot_is_durable_before_an_earlier_truncation() {
     // A follower has entries that a new leader does not have, and installs that leader's snapshot instead. If
     // only the snapshot survived a power cut, entry 7 would be another one in the log than in the snapshot, and
     // openraft would refuse to start.
-    let modes = [
-        CrashMode::LoseUnsynced,
-        CrashMode::KeepPrefix,
-        CrashMode::KeepSubset,
-    ];
+    let modes = [CrashMode::LoseUnsynced, CrashMode::KeepPrefix, CrashMode::KeepSubset];
     for mode in modes {
         let mut operations = 0;
         loop {
@@ -610,11 +562,7 @@ async fn no_snapshot_is_durable_before_an_earlier_truncation() {
             let (mut log, snapshots) = storage.group(1);
             let found = contents(&mut log).await;
             if snapshots.newest().is_some() {
-                assert_eq!(
-                    found.entries.get(&7),
-                    None,
-                    "{mode:?} after {operations} operations"
-                );
+                assert_eq!(found.entries.get(&7), None, "{mode:?} after {operations} operations");
             }
             if saved.is_ok() {
                 assert!(snapshots.newest().is_some());
@@ -650,9 +598,7 @@ async fn a_log_that_ends_before_its_snapshot_continues_after_it() {
     }
     let storage = open(&disk).await.unwrap();
     let (mut log, _) = storage.group(1);
-    append_durably(&mut log, vec![entry(4, 6, "next")])
-        .await
-        .unwrap();
+    append_durably(&mut log, vec![entry(4, 6, "next")]).await.unwrap();
 }
 
 /// A log of several segments, and the contents of its groups. Group 1 has only a vote and one old entry. Group 2 has
@@ -661,9 +607,7 @@ async fn running_log(disk: &SimDisk) -> (Storage, [Contents; 2]) {
     let storage = open(disk).await.unwrap();
     let ((mut idle, _), (mut busy, snapshots)) = (storage.group(1), storage.group(2));
     idle.save_vote(&vote(9, 3)).await.unwrap();
-    append_durably(&mut idle, vec![entry(9, 0, "old")])
-        .await
-        .unwrap();
+    append_durably(&mut idle, vec![entry(9, 0, "old")]).await.unwrap();
     for index in 0..14 {
         append_durably(&mut busy, vec![entry(1, index, vec![index as u8; 600])])
             .await
@@ -673,10 +617,7 @@ async fn running_log(disk: &SimDisk) -> (Storage, [Contents; 2]) {
     busy.purge(log_id(1, 2)).await.unwrap();
     busy.save_vote(&vote(2, 7)).await.unwrap();
     run_other_tasks().await;
-    (
-        storage,
-        [contents(&mut idle).await, contents(&mut busy).await],
-    )
+    (storage, [contents(&mut idle).await, contents(&mut busy).await])
 }
 
 async fn both_groups(storage: &Storage) -> [Contents; 2] {
@@ -743,11 +684,7 @@ async fn a_missing_segment_is_replaced_while_the_log_is_truncated_and_appended_t
     assert_eq!(paths, segments(&disk));
     disk.delete(&paths[1]);
     for path in &paths {
-        assert_eq!(
-            files.verify(path).await.is_ok(),
-            *path != paths[1],
-            "{path}"
-        );
+        assert_eq!(files.verify(path).await.is_ok(), *path != paths[1], "{path}");
     }
 
     let (mut log, _) = storage.group(2);

@@ -28,12 +28,7 @@ pub(crate) fn spawn(admin: Admin, checks: Arc<StartChecks>) -> BackgroundTask {
     let (checked, measured) = (Arc::downgrade(&admin), Arc::downgrade(&admin));
     let (context, node) = (&admin.context, admin.config.node_id);
     context.alarms.set_node(node);
-    let check = move || {
-        checked
-            .upgrade()
-            .map(|admin| alarm_checks(&admin))
-            .unwrap_or_default()
-    };
+    let check = move || checked.upgrade().map(|admin| alarm_checks(&admin)).unwrap_or_default();
     context.alarms.add_check(check);
     context.metrics.add(move |registry| {
         if let Some(admin) = measured.upgrade() {

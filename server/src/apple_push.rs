@@ -19,11 +19,7 @@ const LIMITS: Limits = Limits {
     answer_bytes_max: 4_096,
 };
 /// Reasons why a phone will never be reached with its token. Phones may send any token.
-const BAD_TOKENS: [&str; 3] = [
-    "BadDeviceToken",
-    "DeviceTokenNotForTopic",
-    "MissingDeviceToken",
-];
+const BAD_TOKENS: [&str; 3] = ["BadDeviceToken", "DeviceTokenNotForTopic", "MissingDeviceToken"];
 
 pub struct ApplePush {
     client: Client,
@@ -175,8 +171,7 @@ mod tests {
     #[tokio::test]
     async fn a_notice_is_sent_with_the_certificate_of_the_pass_type() {
         let ((apple, apple_key), (pass, pass_key)) = (identity(), identity());
-        let (address, mut requests) =
-            serve(apple.der().clone(), apple_key, pass.der().clone()).await;
+        let (address, mut requests) = serve(apple.der().clone(), apple_key, pass.der().clone()).await;
         let connect = |(chain, key)| {
             let ca = apple.pem();
             ApplePush::new(&address, "pass.example", chain, key, Some(ca.as_bytes()))
@@ -192,10 +187,7 @@ mod tests {
         ] {
             assert_eq!(pushes.push(&[token]).await, answer, "{token}");
             let request = requests.recv().await.expect("it has arrived");
-            assert_eq!(
-                request,
-                format!("/3/device/0{token} Some(\"pass.example\")")
-            );
+            assert_eq!(request, format!("/3/device/0{token} Some(\"pass.example\")"));
         }
         let (stranger, key) = identity();
         let stranger = connect((vec![stranger.der().clone()], key)).expect("it can connect");

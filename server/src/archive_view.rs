@@ -46,18 +46,13 @@ pub struct ArchivedFileView {
 
 impl ArchiveView {
     pub fn of(replicas: &Replicas) -> Self {
-        let archive = replicas
-            .catalogue
-            .read(|catalogue, _, _| catalogue.archive().clone());
+        let archive = replicas.catalogue.read(|catalogue, _, _| catalogue.archive().clone());
         let mut mismatches = Vec::new();
         for (shard, replica) in replicas.ledgers.iter() {
-            let marks: BTreeMap<_, _> =
-                replica.read(|ledger, _, _| ledger.archive_marks().collect());
+            let marks: BTreeMap<_, _> = replica.read(|ledger, _, _| ledger.archive_marks().collect());
             let own = archive.events();
             for archived in own.filter(|it| it.contents.shards.contains(&shard)) {
-                let mark = marks
-                    .get(&archived.event)
-                    .filter(|mark| mark.seal == archived.seal);
+                let mark = marks.get(&archived.event).filter(|mark| mark.seal == archived.seal);
                 let is_restoring = archive.status(archived.event) == ArchiveStatus::Restoring;
                 if !mark.is_some_and(|mark| is_restoring || mark.state != MarkState::Open) {
                     let event = text::id(archived.event.0);
@@ -68,11 +63,7 @@ impl ArchiveView {
             }
             for (&event, mark) in &marks {
                 let is_archived = archive.event(event).is_some_and(|it| it.seal == mark.seal);
-                let is_deleted = || {
-                    replicas
-                        .catalogue
-                        .read(|catalogue, _, _| catalogue.is_deleted(event))
-                };
+                let is_deleted = || replicas.catalogue.read(|catalogue, _, _| catalogue.is_deleted(event));
                 if mark.state == MarkState::Dropped && !is_archived && !is_deleted() {
                     let event = text::id(event.0);
                     mismatches.push(format!(
@@ -114,12 +105,10 @@ impl ArchivedFileView {
             ("overview", listed.overview.is_none_or(|it| it == overview)),
         ];
         let different = comparisons.into_iter().filter(|(_, is_equal)| !is_equal);
-        let problems =
-            different.map(|(what, _)| format!("its file and the catalogue differ in the {what}"));
+        let problems = different.map(|(what, _)| format!("its file and the catalogue differ in the {what}"));
         let record = Arc::new(file.record.clone());
         let slices = file.slices.iter();
-        let groups =
-            slices.map(|slice| verification_view::view(slice, 0, &|_| Some(record.clone())));
+        let groups = slices.map(|slice| verification_view::view(slice, 0, &|_| Some(record.clone())));
         Self {
             problems: problems.collect(),
             groups: groups.collect(),

@@ -9,12 +9,7 @@ use raft_node::feed::Feed;
 ///
 /// # Errors
 /// [`FeedError::Unavailable`]: this node is still fetching the first of them.
-pub(crate) async fn read(
-    feed: &Feed,
-    mut from: u64,
-    end: u64,
-    limit: usize,
-) -> Result<Vec<AuditRecord>, FeedError> {
+pub(crate) async fn read(feed: &Feed, mut from: u64, end: u64, limit: usize) -> Result<Vec<AuditRecord>, FeedError> {
     from = from.max(1);
     while from < end {
         match crate::feed::read(feed, SYSTEM, from, limit).await {

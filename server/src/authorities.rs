@@ -35,13 +35,9 @@ impl Config {
         if needing.is_empty() || has_authorities() {
             return Ok(None);
         }
-        let is_default =
-            |field: &str| field == BEACON_URLS && self.beacon_urls == default_beacon_urls();
+        let is_default = |field: &str| field == BEACON_URLS && self.beacon_urls == default_beacon_urls();
         let chosen = needing.iter().find(|field| !is_default(field));
-        let reason = format!(
-            "{NO_AUTHORITIES}. Settings that need them: {}",
-            needing.join(", ")
-        );
+        let reason = format!("{NO_AUTHORITIES}. Settings that need them: {}", needing.join(", "));
         match chosen {
             Some(field) if !is_existing => Err(ConfigError::Field { field, reason }),
             _ => Ok(Some(reason)),
@@ -51,15 +47,11 @@ impl Config {
     /// The settings that name servers whose certificates only a public authority can have issued.
     fn public_servers(&self) -> Vec<&'static str> {
         // Without an address, the provider's own is used.
-        let payments =
-            self.payments.has_provider() && self.payments.url.as_deref().is_none_or(is_public);
+        let payments = self.payments.has_provider() && self.payments.url.as_deref().is_none_or(is_public);
         let mail = self.mail.as_ref().filter(|mail| mail.ca.is_none());
         let mail = mail.and_then(|mail| ServerAddress::parse(&mail.smtp).ok());
-        let mail = mail.is_some_and(|server| {
-            server.encryption != Encryption::ForLogin && !is_loopback(&server.host)
-        });
-        let needs_authority =
-            |provider: &IdentityProvider| provider.ca.is_none() && is_public(&provider.issuer);
+        let mail = mail.is_some_and(|server| server.encryption != Encryption::ForLogin && !is_loopback(&server.host));
+        let needs_authority = |provider: &IdentityProvider| provider.ca.is_none() && is_public(&provider.issuer);
         let human_check = self.human_check.as_ref();
         let acme = self.acme.as_ref().filter(|acme| acme.ca.is_none());
         // Development nodes draw without a public value.
@@ -94,10 +86,9 @@ fn is_public(url: &str) -> bool {
 
 fn is_loopback(host: &str) -> bool {
     let address = host.trim_matches(['[', ']']).parse::<std::net::IpAddr>();
-    address.map_or(
-        host == "localhost" || host.ends_with(".localhost"),
-        |address| address.is_loopback(),
-    )
+    address.map_or(host == "localhost" || host.ends_with(".localhost"), |address| {
+        address.is_loopback()
+    })
 }
 
 #[cfg(test)]
@@ -124,11 +115,7 @@ mod tests {
             let warned = config.check_authorities_if(|| false, true);
             assert_eq!(config.check_authorities_if(|| true, false).ok(), Some(None));
             let warned = warned.expect("a node with data starts");
-            assert_eq!(
-                !matches!(refused, Ok(None)),
-                warned.is_some(),
-                "{from} {to}"
-            );
+            assert_eq!(!matches!(refused, Ok(None)), warned.is_some(), "{from} {to}");
             let refused = refused.err().map(|error| error.to_string());
             assert!(refused.iter().all(|why| why.contains("ca-certificates")));
             refused.and_then(|why| Some(why.split(':').next()?.to_owned()))

@@ -12,8 +12,8 @@ use catalogue::blobs::BlobStore;
 use catalogue::feed::{FeedError, FeedLine};
 use catalogue::subscriptions::{Subscription, SubscriptionId, Subscriptions};
 use catalogue::{
-    AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, Drafts,
-    EventRecord, House, KeyId, KeyRecord, Restore,
+    AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, Drafts, EventRecord, House, KeyId,
+    KeyRecord, Restore,
 };
 use cluster::route::Router;
 use futures::future::BoxFuture;
@@ -40,12 +40,7 @@ pub struct NodeBackend {
 }
 
 impl NodeBackend {
-    pub fn new(
-        node: Arc<Node>,
-        replicas: Arc<Replicas>,
-        platform: Platform,
-        readiness: Readiness,
-    ) -> Self {
+    pub fn new(node: Arc<Node>, replicas: Arc<Replicas>, platform: Platform, readiness: Readiness) -> Self {
         let archive_index = ArchiveIndex::new(platform.clone(), replicas.catalogue.clone());
         Self {
             archive_index: Arc::new(archive_index),
@@ -108,9 +103,7 @@ impl NodeBackend {
         let committed = self.client.propose(u32::from(shard.0), command, deadline);
         let committed = committed.await.map_err(|error| match error {
             // A leader without a majority does not empty its queue.
-            ProposeError::Overloaded | ProposeError::Expired
-                if self.node.health().connectivity().is_cut_off =>
-            {
+            ProposeError::Overloaded | ProposeError::Expired if self.node.health().connectivity().is_cut_off => {
                 ProposeError::NoLeader
             }
             error => error,
@@ -172,11 +165,7 @@ impl Shards for NodeBackend {
         })
     }
 
-    fn read(
-        &self,
-        shard: ShardId,
-        read: &mut dyn FnMut(&Ledger, Freshness),
-    ) -> Result<(), NoReplica> {
+    fn read(&self, shard: ShardId, read: &mut dyn FnMut(&Ledger, Freshness)) -> Result<(), NoReplica> {
         let replica = self.replicas.ledgers.get(shard);
         let replica = replica.ok_or(NoReplica { shard })?;
         let freshness = self.freshness(shard);
@@ -206,21 +195,15 @@ impl SaleBackend for NodeBackend {
     }
 
     fn router(&self) -> Option<Router> {
-        self.replicas
-            .catalogue
-            .read(|catalogue, _, _| catalogue.router())
+        self.replicas.catalogue.read(|catalogue, _, _| catalogue.router())
     }
 
     fn version(&self) -> u16 {
-        self.replicas
-            .catalogue
-            .read(|catalogue, _, _| catalogue.version())
+        self.replicas.catalogue.read(|catalogue, _, _| catalogue.version())
     }
 
     fn read_catalogue(&self, look: &mut dyn FnMut(&Catalogue)) {
-        self.replicas
-            .catalogue
-            .read(|catalogue, _, _| look(catalogue));
+        self.replicas.catalogue.read(|catalogue, _, _| look(catalogue));
     }
 
     fn event(&self, event: EventId) -> Option<Arc<EventRecord>> {
@@ -241,11 +224,7 @@ impl SaleBackend for NodeBackend {
             .read(|catalogue, _, _| catalogue.restores().to_vec())
     }
 
-    fn catch_up(
-        &self,
-        shard: ShardId,
-        deadline: Duration,
-    ) -> BoxFuture<'_, Result<(), BackendError>> {
+    fn catch_up(&self, shard: ShardId, deadline: Duration) -> BoxFuture<'_, Result<(), BackendError>> {
         Box::pin(async move {
             let group = u32::from(shard.0);
             let started = self.platform.clock.monotonic();
@@ -254,11 +233,7 @@ impl SaleBackend for NodeBackend {
                 ReadError::Stopped => BackendError::Stopping,
                 ReadError::Halted => BackendError::Halted { shard },
             };
-            let index = self
-                .client
-                .read_index(group, deadline)
-                .await
-                .map_err(read_error)?;
+            let index = self.client.read_index(group, deadline).await.map_err(read_error)?;
             let elapsed = self.platform.clock.monotonic().saturating_sub(started);
             let remaining = deadline.saturating_sub(elapsed);
             self.client
@@ -279,11 +254,7 @@ impl SaleBackend for NodeBackend {
 
     fn ready(&self) -> Result<(), Vec<Missing>> {
         let missing = self.readiness.missing(&self.node, &self.replicas);
-        if missing.is_empty() {
-            Ok(())
-        } else {
-            Err(missing)
-        }
+        if missing.is_empty() { Ok(()) } else { Err(missing) }
     }
 }
 
@@ -293,13 +264,9 @@ impl Backend for NodeBackend {
     }
 
     fn events(&self) -> Vec<Arc<EventRecord>> {
-        self.replicas.catalogue.read(|catalogue, _, _| {
-            catalogue
-                .events()
-                .filter(|it| !it.plan.is_phase())
-                .cloned()
-                .collect()
-        })
+        self.replicas
+            .catalogue
+            .read(|catalogue, _, _| catalogue.events().filter(|it| !it.plan.is_phase()).cloned().collect())
     }
 
     fn blobs(&self) -> &dyn BlobStore {
@@ -341,12 +308,7 @@ impl Backend for NodeBackend {
         feed.map_or(1..1, |feed| feed.range())
     }
 
-    fn read_feed(
-        &self,
-        group: ShardId,
-        from: u64,
-        limit: usize,
-    ) -> BoxFuture<'_, Result<Vec<FeedLine>, FeedError>> {
+    fn read_feed(&self, group: ShardId, from: u64, limit: usize) -> BoxFuture<'_, Result<Vec<FeedLine>, FeedError>> {
         Box::pin(async move {
             let feed = self.node.feed(group.0.into());
             super::feed::read(&feed.ok_or(FeedError::Unavailable)?, group, from, limit).await
@@ -425,8 +387,6 @@ impl Backend for NodeBackend {
 
     fn read_people(&self, look: &mut dyn FnMut(&People, Freshness)) {
         let freshness = self.freshness(SYSTEM);
-        self.replicas
-            .people
-            .read(|people, _, _| look(people, freshness));
+        self.replicas.people.read(|people, _, _| look(people, freshness));
     }
 }

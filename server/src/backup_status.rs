@@ -89,12 +89,7 @@ impl BackupStatus {
         let is_overdue = outcomes
             .waiting_since
             .is_some_and(|it| now.saturating_duration_since(it) > limit);
-        let overdue = || {
-            format!(
-                "no backup was taken for more than {} minutes",
-                limit.as_secs() / 60
-            )
-        };
+        let overdue = || format!("no backup was taken for more than {} minutes", limit.as_secs() / 60);
         let failing = outcomes.warning.clone().filter(|_| outcomes.is_repeated);
         let failing = failing.or_else(|| is_overdue.then(overdue));
         let failing = failing.map(|cause| Alarm::new(AlarmKind::BackupFailing, cause));
@@ -160,8 +155,7 @@ mod tests {
         use AlarmKind::{BackupDamaged, BackupFailing};
         let (status, start) = (BackupStatus::default(), Instant::now());
         let at = |minute| start + Duration::from_mins(minute);
-        let kinds =
-            |minute| Vec::from_iter(status.alarms(300, at(minute)).iter().map(|it| it.kind));
+        let kinds = |minute| Vec::from_iter(status.alarms(300, at(minute)).iter().map(|it| it.kind));
         let record = |minute, newest_s, warning: Option<&str>, damage: Option<&str>| {
             let attempt = Attempt {
                 newest_s: Some(newest_s),

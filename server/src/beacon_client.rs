@@ -44,11 +44,7 @@ impl BeaconClient {
             field: "beacon_urls",
             reason,
         };
-        let parse = |server: &String| {
-            server
-                .parse()
-                .map_err(|_| error(format!("{server} is not a URL")))
-        };
+        let parse = |server: &String| server.parse().map_err(|_| error(format!("{server} is not a URL")));
         Ok(Self {
             servers: servers.iter().map(parse).collect::<Result<_, _>>()?,
             tls: system_trust(None).map_err(error)?,
@@ -82,8 +78,7 @@ impl BeaconClient {
         if reply.status != 200 {
             return Err(format!("status {}", reply.status));
         }
-        let value: Value =
-            serde_json::from_slice(&reply.body).map_err(|error| error.to_string())?;
+        let value: Value = serde_json::from_slice(&reply.body).map_err(|error| error.to_string())?;
         let round = round.unwrap_or(value.round);
         catalogue::text::parse_hex(&value.signature)
             .filter(|signature| Beacon::Quicknet.is_valid(round, signature))
@@ -116,8 +111,7 @@ impl BeaconSource for BeaconClient {
         Box::pin(async move {
             let answers = join_all(self.servers.iter().map(|it| self.fetch(it, None))).await;
             let rounds = answers.into_iter().filter_map(|answer| {
-                let logged =
-                    answer.inspect_err(|why| tracing::info!(why, "a beacon tells no time"));
+                let logged = answer.inspect_err(|why| tracing::info!(why, "a beacon tells no time"));
                 logged.ok().map(|(round, _)| round)
             });
             Some(Beacon::Quicknet.published_at(rounds.max()?).0)
@@ -130,7 +124,8 @@ mod tests {
     use super::*;
     use crate::answering_server::serve;
 
-    const ROUND_123: &str = "b75c69d0b72a5d906e854e808ba7e2accb1542ac355ae486d591aa9d43765482e26cd02df835d3546d23c4b13e0dfc92";
+    const ROUND_123: &str =
+        "b75c69d0b72a5d906e854e808ba7e2accb1542ac355ae486d591aa9d43765482e26cd02df835d3546d23c4b13e0dfc92";
 
     /// A server that answers every request with this signature.
     async fn server(signature: &'static str) -> String {
@@ -144,7 +139,9 @@ mod tests {
 
     #[tokio::test]
     async fn a_forged_value_is_skipped_and_the_next_server_asked() {
-        let forged = server("aa5c69d0b72a5d906e854e808ba7e2accb1542ac355ae486d591aa9d43765482e26cd02df835d3546d23c4b13e0dfc92").await;
+        let forged =
+            server("aa5c69d0b72a5d906e854e808ba7e2accb1542ac355ae486d591aa9d43765482e26cd02df835d3546d23c4b13e0dfc92")
+                .await;
         let genuine = server(ROUND_123).await;
         let client = BeaconClient::new(&[forged.clone(), genuine]).expect("two URLs");
         let value = client.value(123).await.expect("the second server has it");

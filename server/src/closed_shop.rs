@@ -47,10 +47,7 @@ pub(crate) async fn opened(backend: Arc<dyn SaleBackend>) {
 }
 
 /// The same job, which begins only in an open shop.
-pub(crate) fn once_open(
-    backend: Arc<dyn SaleBackend>,
-    job: Arc<dyn LeaderTask>,
-) -> Arc<dyn LeaderTask> {
+pub(crate) fn once_open(backend: Arc<dyn SaleBackend>, job: Arc<dyn LeaderTask>) -> Arc<dyn LeaderTask> {
     Arc::new(OnceOpen { backend, job })
 }
 

@@ -81,10 +81,7 @@ mod tests {
         replace(&file, b"old").expect("it is created");
         let unreadable = File::open(root.path()).expect("a directory can be opened");
         let failed = replace_from(&file, b"new".as_slice().chain(unreadable), PUBLIC);
-        assert_eq!(
-            failed.map_err(|it| it.kind()),
-            Err(io::ErrorKind::IsADirectory)
-        );
+        assert_eq!(failed.map_err(|it| it.kind()), Err(io::ErrorKind::IsADirectory));
         assert_eq!(fs::read(&file).expect("it exists"), b"old");
         assert_eq!(fs::read_dir(root.path()).expect("a directory").count(), 1);
     }

@@ -39,8 +39,7 @@ impl Cutoffs {
         let person = replicas.people.read(|it, _, _| it.latest_erasure(until));
         let retention = replicas.catalogue.read(|it, _, _| {
             let records = it.audit_log().records();
-            let passes =
-                records.filter(|it| it.entry.action == back_office::retention::ERASE_ACTION);
+            let passes = records.filter(|it| it.entry.action == back_office::retention::ERASE_ACTION);
             passes.map(|it| it.at).filter(|at| *at <= until).max()
         });
         Self {
@@ -105,15 +104,8 @@ mod tests {
         let (_machines, replicas) = MachineFactory::default().first(1);
         for at in [1_000, 2_000] {
             let erased = vec![(BuyerId(at.into()), Timestamp(at))];
-            let (erase, version) = (
-                PeopleCommand::EraseAgain { erased },
-                ledger::version::NEWEST,
-            );
-            let outcome = replicas
-                .people
-                .write()
-                .machine
-                .apply(Timestamp(at), version, &erase);
+            let (erase, version) = (PeopleCommand::EraseAgain { erased }, ledger::version::NEWEST);
+            let outcome = replicas.people.write().machine.apply(Timestamp(at), version, &erase);
             assert!(outcome.is_ok());
         }
         let due = [999, 1_000, 1_999, 2_000].map(|ms| Cutoffs::due(&replicas, DELAY_MS + ms));

@@ -5,12 +5,7 @@ use ledger::{ShardId, Timestamp};
 use raft_node::feed::{self, Feed};
 
 /// Implements [`Backend::read_feed`](catalogue::backend::Backend::read_feed).
-pub async fn read(
-    feed: &Feed,
-    group: ShardId,
-    from: u64,
-    limit: usize,
-) -> Result<Vec<FeedLine>, FeedError> {
+pub async fn read(feed: &Feed, group: ShardId, from: u64, limit: usize) -> Result<Vec<FeedLine>, FeedError> {
     let entries = feed.read(from, limit).await.map_err(|error| match error {
         feed::FeedError::Gone { first } => FeedError::Gone { first },
         feed::FeedError::Unavailable => FeedError::Unavailable,

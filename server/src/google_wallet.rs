@@ -55,10 +55,7 @@ impl GoogleClient {
 }
 
 impl GoogleTransport for GoogleClient {
-    fn post<'a>(
-        &'a self,
-        request: GoogleRequest<'a>,
-    ) -> BoxFuture<'a, Result<(u16, Vec<u8>), String>> {
+    fn post<'a>(&'a self, request: GoogleRequest<'a>) -> BoxFuture<'a, Result<(u16, Vec<u8>), String>> {
         Box::pin(self.send(request))
     }
 }

@@ -13,9 +13,7 @@ use crate::acme::Acme;
 use crate::admin::token::OperatorToken;
 use crate::checks::probes::NodeProbes;
 use crate::config::{Config, ListenerLimits};
-use crate::http_server::{
-    AdminTls, CertificateFiles, HttpServer, HttpThreads, Kind, PublicTls, bind,
-};
+use crate::http_server::{AdminTls, CertificateFiles, HttpServer, HttpThreads, Kind, PublicTls, bind};
 use crate::metrics;
 use crate::process_limits::open_files_max;
 use crate::routes::Routes;
@@ -45,11 +43,7 @@ impl Listeners {
         let own = tls.map(|tls| tls.admin.clone());
         let cluster = config.cluster_id.as_u128();
         let admin_tls = own.clone().map(|tls| AdminTls { tls, cluster });
-        let https = config
-            .https
-            .clone()
-            .map(CertificateFiles::load)
-            .transpose()?;
+        let https = config.https.clone().map(CertificateFiles::load).transpose()?;
         let https = https.map(Arc::new);
         let threads = HttpThreads::start(&state.office_threads).map_err(RunError::Threads)?;
         // Bound first, so that nothing is ordered for a node that cannot listen.
@@ -127,11 +121,7 @@ impl Listeners {
     /// Resolves when the trusted proxies have noticed that the node, which is not ready from now on, is stopping.
     pub(crate) fn notice_by_proxies(config: &Config) -> impl Future<Output = ()> + use<> {
         let has_proxies = config.trusted_proxies.iter().flatten().count() > 0;
-        tokio::time::sleep(if has_proxies {
-            PROXIES_NOTICE
-        } else {
-            Duration::ZERO
-        })
+        tokio::time::sleep(if has_proxies { PROXIES_NOTICE } else { Duration::ZERO })
     }
 
     /// Finishes the pending requests. Returns the threads, whose tasks end when they are dropped.
@@ -159,11 +149,7 @@ fn connections_max(limits: &ListenerLimits) -> usize {
 }
 
 /// Starts it on the threads for public requests, so that consensus waits neither for its listener nor for its files.
-async fn start_acme(
-    config: &Config,
-    state: &AppState,
-    threads: &HttpThreads,
-) -> Result<Option<Acme>, RunError> {
+async fn start_acme(config: &Config, state: &AppState, threads: &HttpThreads) -> Result<Option<Acme>, RunError> {
     let Some(settings) = config.acme.clone() else {
         return Ok(None);
     };

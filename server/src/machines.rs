@@ -16,8 +16,7 @@ use people::codec::FrozenPeople;
 use people::{HouseId, People, PeopleCommand};
 use raft_node::feed::Facts;
 use raft_node::machine::{
-    EncodedParts, Entry, FrozenState, Machine, PartReader, RestoreError, UnsupportedEntry,
-    digest_of_parts,
+    EncodedParts, Entry, FrozenState, Machine, PartReader, RestoreError, UnsupportedEntry, digest_of_parts,
 };
 use raft_node::{generation, watch};
 
@@ -215,8 +214,7 @@ impl Machine for LedgerMachine {
     }
 
     fn next_due_ms(&self) -> Option<u64> {
-        self.ledger
-            .read(|ledger, _, _| ledger.next_due().map(|due| due.0))
+        self.ledger.read(|ledger, _, _| ledger.next_due().map(|due| due.0))
     }
 
     fn stamped_ms(&self) -> u64 {
@@ -258,16 +256,11 @@ impl Machine for LedgerMachine {
     }
 
     fn restore_from(&mut self, parts: &mut PartReader<'_>) -> Result<(), RestoreError> {
-        let (mut machine, index, at_ms) = snapshot_header::decode(parts, |parts| {
-            proto::snapshot::restore_from(self.shard, parts)
-        })?;
+        let (mut machine, index, at_ms) =
+            snapshot_header::decode(parts, |parts| proto::snapshot::restore_from(self.shard, parts))?;
         check_restored(machine.version(), self.supports)?;
         machine.keep_changes(true);
-        self.ledger.write().restore(Applied {
-            machine,
-            index,
-            at_ms,
-        });
+        self.ledger.write().restore(Applied { machine, index, at_ms });
         Ok(())
     }
 
@@ -314,18 +307,14 @@ impl SystemMachine {
 impl Machine for SystemMachine {
     fn apply(&mut self, entry: Entry<'_>) -> Result<Vec<Bytes>, UnsupportedEntry> {
         let commands = decode_commands(&entry, catalogue::codec::decode_system_command)?;
-        let needs = commands
-            .iter()
-            .map(|(_, command)| Self::required_version(command));
+        let needs = commands.iter().map(|(_, command)| Self::required_version(command));
         check_supported(&entry, needs.max(), self.supports)?;
         let at = Timestamp(entry.stamp.at_ms);
         let mut facts: Vec<AuditFact> = Vec::new();
         let outcomes = commands.iter().map(|(by, command)| match command {
             SystemCommand::Catalogue(command) => {
                 let mut state = self.catalogue.write();
-                let outcome = state
-                    .machine
-                    .apply_reported(at, by.as_ref(), command, &mut facts);
+                let outcome = state.machine.apply_reported(at, by.as_ref(), command, &mut facts);
                 catalogue::codec::encode_outcome(&outcome)
             }
             SystemCommand::People(command) => {
@@ -335,9 +324,7 @@ impl Machine for SystemMachine {
                     let mut state = self.catalogue.write();
                     let noted = CatalogueCommand::AddAuditEntry;
                     // Never refused: the store exists from a later version on than the audit log.
-                    let _ = state
-                        .machine
-                        .apply_reported(at, by.as_ref(), &noted, &mut facts);
+                    let _ = state.machine.apply_reported(at, by.as_ref(), &noted, &mut facts);
                 }
                 people::codec::encode_outcome(&outcome)
             }
@@ -367,8 +354,7 @@ impl Machine for SystemMachine {
 
     fn stamped_ms(&self) -> u64 {
         // The clock of the people's store does not follow the commands of the catalogue.
-        self.people
-            .read(|people, _, at_ms| people.now().0.max(at_ms))
+        self.people.read(|people, _, at_ms| people.now().0.max(at_ms))
     }
 
     fn tick_command(&self) -> Bytes {
@@ -490,12 +476,7 @@ pub(crate) fn reset_clock_command(group: u32) -> Bytes {
 }
 
 /// The facts of an entry, after which the feed ends at `end`.
-fn facts_of<T>(
-    entry: &Entry<'_>,
-    end: u64,
-    facts: &[T],
-    encode: fn(&[T]) -> Bytes,
-) -> Option<Facts> {
+fn facts_of<T>(entry: &Entry<'_>, end: u64, facts: &[T], encode: fn(&[T]) -> Bytes) -> Option<Facts> {
     (!facts.is_empty()).then(|| Facts {
         first: end - facts.len() as u64,
         count: facts.len() as u32,
@@ -521,11 +502,7 @@ fn decode_commands<C>(
 }
 
 /// Checks that this release supports the cluster version that an entry needs, if it needs one.
-fn check_supported(
-    entry: &Entry<'_>,
-    needs: Option<u16>,
-    supports: u16,
-) -> Result<(), UnsupportedEntry> {
+fn check_supported(entry: &Entry<'_>, needs: Option<u16>, supports: u16) -> Result<(), UnsupportedEntry> {
     match needs.filter(|needs| *needs > supports) {
         None => Ok(()),
         Some(needs) => Err(UnsupportedEntry {

@@ -82,22 +82,14 @@ const GROUP_GAUGES: [GaugeOf<GroupStatus>; 14] = [
     (
         "quarantined",
         "1 while this node's replica does not serve because its state differs, else 0",
-        |group| {
-            group
-                .halt
-                .iter()
-                .any(|halt| halt.quarantine.is_some())
-                .into()
-        },
+        |group| group.halt.iter().any(|halt| halt.quarantine.is_some()).into(),
     ),
     (
         "leader",
         "Node id of the leader known to this node; 0 if none is known",
         |group| gauge(group.leader.unwrap_or(0)),
     ),
-    ("term", "Newest term known to this node", |group| {
-        gauge(group.term)
-    }),
+    ("term", "Newest term known to this node", |group| gauge(group.term)),
     (
         "last_log_index",
         "Index of the last entry in this node's log",
@@ -182,9 +174,7 @@ fn consensus(groups: &[GroupStatus], ages_ms: &BTreeMap<u32, u64>, registry: &mu
         let family = Family::<GroupLabel, Gauge>::default();
         for status in groups {
             let group = status.group;
-            family
-                .get_or_create(&GroupLabel { group })
-                .set(value(status));
+            family.get_or_create(&GroupLabel { group }).set(value(status));
         }
         raft.register(name, help, family);
     }
@@ -203,19 +193,14 @@ fn group_clocks(ahead_ms: &BTreeMap<u32, i64>, registry: &mut Registry) {
         let seconds = ms as f64 / 1_000.0;
         ahead.get_or_create(&GroupLabel { group }).set(seconds);
     }
-    let help =
-        "Time by which a group's clock is ahead of the nodes' clocks; negative only on its leader";
+    let help = "Time by which a group's clock is ahead of the nodes' clocks; negative only on its leader";
     registry.register_with_unit("usher_ledger_clock_ahead", help, Unit::Seconds, ahead);
 }
 
 fn log(wal: &WalCounters, registry: &mut Registry) {
     let registry = registry.sub_registry_with_prefix("usher_wal");
     let counter = |value: u64| ConstCounter::new(value);
-    registry.register(
-        "syncs",
-        "Syncs of the write-ahead log",
-        counter(wal.syncs()),
-    );
+    registry.register("syncs", "Syncs of the write-ahead log", counter(wal.syncs()));
     let help = "Records written to the write-ahead log";
     registry.register("records", help, counter(wal.records()));
     let help = "Bytes written to the write-ahead log";
@@ -275,11 +260,7 @@ fn health(status: &HealthStatus, registry: &mut Registry) {
     let help = "Lack of free disk space: 0 none, 1 new orders are refused, 2 all proposals of clients are refused";
     disk.register("shortage", help, ConstGauge::new(level));
     let help = "Writes that wait for free disk space";
-    disk.register(
-        "waiting",
-        help,
-        ConstGauge::new(gauge(status.waiting_writes)),
-    );
+    disk.register("waiting", help, ConstGauge::new(gauge(status.waiting_writes)));
     if let Some(free) = status.free_bytes {
         let help = "Free space on the disk of the data directory; absent where the system does not report it";
         disk.register_with_unit("free", help, Unit::Bytes, ConstGauge::new(gauge(free)));
@@ -293,16 +274,10 @@ fn health(status: &HealthStatus, registry: &mut Registry) {
     let help = "Time by which a peer's clock is ahead of this node's; absent while the peer does not answer";
     clock.register_with_unit("offset", help, Unit::Seconds, offsets);
     let help = "1 while this node's clock is far from most voters' clocks; it is then not ready, and leads only groups that no other node can lead";
-    clock.register(
-        "wrong",
-        help,
-        ConstGauge::new(i64::from(status.clock_is_far)),
-    );
+    clock.register("wrong", help, ConstGauge::new(i64::from(status.clock_is_far)));
     let stuck = Family::<GroupLabel, Gauge>::default();
     for (&group, &is_stuck) in &status.groups {
-        stuck
-            .get_or_create(&GroupLabel { group })
-            .set(is_stuck.into());
+        stuck.get_or_create(&GroupLabel { group }).set(is_stuck.into());
     }
     let help = "1 while the group has pending work on this node and makes no progress";
     registry.register("usher_group_stuck", help, stuck);
@@ -329,16 +304,14 @@ fn backup_violations(by_shard: BTreeMap<u16, String>, registry: &mut Registry) {
         let label = ViolationLabel { shard, invariant };
         family.get_or_create(&label).set(1);
     }
-    let help =
-        "1 for each invariant that did not hold in the latest backup since this node started";
+    let help = "1 for each invariant that did not hold in the latest backup since this node started";
     registry.register("usher_backup_violation", help, family);
 }
 
 /// Whether this machine cannot verify the public servers that its settings name.
 #[cfg(not(madsim))]
 pub fn authorities(are_missing: bool, registry: &mut Registry) {
-    let help =
-        "1 if this machine has no certificates of authorities although its settings need them";
+    let help = "1 if this machine has no certificates of authorities although its settings need them";
     let value = ConstGauge::new(i64::from(are_missing));
     registry.register("usher_authorities_missing", help, value);
 }
@@ -355,9 +328,7 @@ pub fn certificates(expiry: &[raft_node::platform::tls::Expiry], registry: &mut 
     let family = Family::<FileLabel, Gauge>::default();
     for expiry in expiry {
         let file = expiry.path.display().to_string();
-        family
-            .get_or_create(&FileLabel { file })
-            .set(gauge(expiry.at_s));
+        family.get_or_create(&FileLabel { file }).set(gauge(expiry.at_s));
     }
     let help = "Earliest expiry of the certificates in a file, in seconds since 1970";
     registry.register_with_unit("expires", help, Unit::Seconds, family);

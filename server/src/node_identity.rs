@@ -39,15 +39,8 @@ impl Config {
                 reason: format!("is required, and must not be 0, because {why}"),
             })?;
         }
-        for path in self
-            .tls
-            .iter_mut()
-            .flat_map(|tls| [&mut tls.cert, &mut tls.key])
-        {
-            *path = path
-                .to_string_lossy()
-                .replace("{id}", &self.node_id.to_string())
-                .into();
+        for path in self.tls.iter_mut().flat_map(|tls| [&mut tls.cert, &mut tls.key]) {
+            *path = path.to_string_lossy().replace("{id}", &self.node_id.to_string()).into();
         }
         if let Some(stored) = self.stored_id()? {
             self.set_id(stored);
@@ -60,20 +53,13 @@ impl Config {
             .host_name
             .clone()
             .map_or_else(|| std::fs::read_to_string(HOST_NAME_FILE), Ok);
-        let name = name.map_err(|error| {
-            format!("`host_name` is not set, and the machine's is unknown ({error})")
-        })?;
+        let name = name.map_err(|error| format!("`host_name` is not set, and the machine's is unknown ({error})"))?;
         let name = name.trim();
-        let mut found = self
-            .peers
-            .iter()
-            .filter(|peer| is_same_host(peer.host(), name));
+        let mut found = self.peers.iter().filter(|peer| is_same_host(peer.host(), name));
         match (found.next(), found.next()) {
             (Some(peer), None) => Ok(peer.id),
             (None, _) => Err(format!("no entry of `peers` has the host name {name}")),
-            (Some(_), Some(_)) => Err(format!(
-                "several entries of `peers` have the host name {name}"
-            )),
+            (Some(_), Some(_)) => Err(format!("several entries of `peers` have the host name {name}")),
         }
     }
 
@@ -94,9 +80,7 @@ impl Config {
             Err(source) => return Err(ConfigError::Read { path, source }),
         };
         match text.trim().parse() {
-            Ok(stored) if node_id::first(stored) == node_id::first(self.node_id) => {
-                Ok(Some(stored))
-            }
+            Ok(stored) if node_id::first(stored) == node_id::first(self.node_id) => Ok(Some(stored)),
             _ => {
                 let reason = format!(
                     "names no replacement of node {}. Point this node at its own data directory",
@@ -122,10 +106,7 @@ impl Config {
 
     /// Whether this is the node that forms the cluster without an operator.
     pub(crate) fn forms_cluster(&self) -> bool {
-        self.bootstrap
-            && !self.replace
-            && !self.joins()
-            && self.peers.iter().all(|peer| peer.id >= self.node_id)
+        self.bootstrap && !self.replace && !self.joins() && self.peers.iter().all(|peer| peer.id >= self.node_id)
     }
 }
 
@@ -148,10 +129,7 @@ mod tests {
         let on = |host: &str| {
             let mut config: Config = toml::from_str(SHARED).expect("valid settings");
             (config.host_name, config.data_dir) = (Some(host.to_owned()), dir.path().into());
-            config
-                .identify()
-                .map(|()| config)
-                .map_err(|error| error.to_string())
+            config.identify().map(|()| config).map_err(|error| error.to_string())
         };
         for (host, id) in [("N1.east", 1), ("n10.test", 2), ("n1.west.test", 3)] {
             assert_eq!(on(host).map(|config| config.node_id), Ok(id));
@@ -162,10 +140,7 @@ mod tests {
         std::fs::write(dir.path().join(NODE_ID_FILE), "2002\n").expect("it can be written");
         let replaced = on("n10").expect("its own directory");
         assert_eq!((replaced.node_id, replaced.peers[1].id), (2_002, 2_002));
-        assert_eq!(
-            replaced.tls.expect("it is set").cert.to_str(),
-            Some("node-2.pem")
-        );
+        assert_eq!(replaced.tls.expect("it is set").cert.to_str(), Some("node-2.pem"));
         assert!(
             on("n1.east")
                 .expect_err("of another node")

@@ -10,8 +10,8 @@ use catalogue::text;
 use cluster::SYSTEM_GROUP;
 use ledger::payments::DEFAULT_ACCOUNT;
 use payments::{
-    Accounts, AdyenSettings, NO_PROVIDER, NamedAccount, NoProvider, PaymentGateway,
-    ProviderSettings, find_provider, provider_names,
+    Accounts, AdyenSettings, NO_PROVIDER, NamedAccount, NoProvider, PaymentGateway, ProviderSettings, find_provider,
+    provider_names,
 };
 use raft_node::Client;
 use serde_json::json;
@@ -72,8 +72,7 @@ pub fn open(config: &Config) -> Result<Accounts, ConfigError> {
             && [own, name].contains(&DEFAULT_ACCOUNT)
             && !payments.has_provider()
         {
-            let why =
-                "the default account has no provider, so it can neither have nor be a fallback";
+            let why = "the default account has no provider, so it can neither have nor be a fallback";
             return Err(wrong("payments.fallback", why));
         }
     }
@@ -93,10 +92,7 @@ pub fn open(config: &Config) -> Result<Accounts, ConfigError> {
 ///
 /// # Errors
 /// The setting that cannot be used.
-pub async fn open_offline(
-    config: &Config,
-    recorded: Arc<PaymentAccounts>,
-) -> Result<Accounts, ConfigError> {
+pub async fn open_offline(config: &Config, recorded: Arc<PaymentAccounts>) -> Result<Accounts, ConfigError> {
     let accounts = open(config)?;
     crate::shared_settings::identify_briefly(&accounts).await;
     if recorded.is_recorded() {
@@ -233,12 +229,7 @@ fn check_none_is_missing(config: &Config) -> Result<(), ConfigError> {
     let known = match read_known(config) {
         Ok(known) => known,
         // Users without access can still check the settings.
-        Err(error)
-            if matches!(
-                error.kind(),
-                ErrorKind::NotADirectory | ErrorKind::PermissionDenied
-            ) =>
-        {
+        Err(error) if matches!(error.kind(), ErrorKind::NotADirectory | ErrorKind::PermissionDenied) => {
             return Ok(());
         }
         Err(source) => {
@@ -294,12 +285,9 @@ pub(crate) async fn remember_default(config: Config, client: Client, replicas: A
     let mut noted = None;
     loop {
         let index = applied.borrow().index;
-        let recorded = replicas
-            .catalogue
-            .read(|it, _, _| it.payment_accounts().clone());
+        let recorded = replicas.catalogue.read(|it, _, _| it.payment_accounts().clone());
         // The id changes when the log adopts a replacement.
-        if let Some(note) = default_note(&config, &recorded).filter(|it| noted.as_ref() != Some(it))
-        {
+        if let Some(note) = default_note(&config, &recorded).filter(|it| noted.as_ref() != Some(it)) {
             noted = Some(note.clone());
             let config = config.clone();
             let write = move || write_known(&config, Some(&note));
@@ -315,11 +303,7 @@ pub(crate) async fn remember_default(config: Config, client: Client, replicas: A
 ///
 /// # Errors
 /// The file cannot be written.
-pub fn remember_restored(
-    config: &Config,
-    recorded: &PaymentAccounts,
-    dir: &Path,
-) -> std::io::Result<()> {
+pub fn remember_restored(config: &Config, recorded: &PaymentAccounts, dir: &Path) -> std::io::Result<()> {
     let Some(note) = default_note(config, recorded) else {
         return Ok(());
     };
@@ -331,19 +315,14 @@ pub fn remember_restored(
 fn default_note(config: &Config, recorded: &PaymentAccounts) -> Option<String> {
     let account = &recorded.get(DEFAULT_ACCOUNT)?.settings;
     let is_own = config.payments.has_provider() && account.provider == config.payments.gateway;
-    let note = || {
-        format!("{} {}", account.provider, account.id)
-            .trim_end()
-            .to_owned()
-    };
+    let note = || format!("{} {}", account.provider, account.id).trim_end().to_owned();
     (is_own && recorded.has_payments(DEFAULT_ACCOUNT)).then(note)
 }
 
 /// Replaces [`KNOWN_FILE`]. `default` is the provider and the id of the default account, if that has payments.
 fn write_known(config: &Config, default: Option<&str>) -> std::io::Result<()> {
     let named = config.payments.accounts.iter();
-    let named =
-        named.map(|it| format!("{} {}", it.name.as_deref().unwrap_or_default(), it.gateway));
+    let named = named.map(|it| format!("{} {}", it.name.as_deref().unwrap_or_default(), it.gateway));
     let default = default.map(|note| format!("{DEFAULT_ACCOUNT} {note}"));
     let lines: Vec<String> = named.chain(default).collect();
     let path = config.data_dir.join(KNOWN_FILE);
@@ -372,10 +351,7 @@ mod tests {
         remember(&sandbox).expect("it can be written");
         check_none_is_missing(&sandbox).expect("the same provider");
         let error = check_none_is_missing(&stripe).expect_err("another provider");
-        assert!(
-            error.to_string().contains("`default` is at sandbox"),
-            "{error}"
-        );
+        assert!(error.to_string().contains("`default` is at sandbox"), "{error}");
         stripe.payments.removed_accounts = vec!["sandbox".to_owned()];
         check_none_is_missing(&stripe).expect("the payments are given up");
     }

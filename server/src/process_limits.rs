@@ -16,9 +16,7 @@ impl ListenerLimits {
     /// The setting. Its default is lowered until the connections take at most half of this memory.
     fn fitting(&self, memory_bytes: usize) -> usize {
         if self.connections_max == Self::default().connections_max {
-            return self
-                .connections_max
-                .min(memory_bytes / 2 / CONNECTION_BYTES);
+            return self.connections_max.min(memory_bytes / 2 / CONNECTION_BYTES);
         }
         self.connections_max
     }
@@ -40,10 +38,7 @@ impl ListenerLimits {
     }
 
     fn shortage_with(&self, open_files_max: usize, memory_bytes: usize) -> Option<String> {
-        let (configured, served) = (
-            self.connections_max,
-            self.served(open_files_max, memory_bytes),
-        );
+        let (configured, served) = (self.connections_max, self.served(open_files_max, memory_bytes));
         let wanted = if configured == Self::default().connections_max {
             CONNECTIONS_ENOUGH
         } else {
@@ -116,8 +111,7 @@ pub fn available_memory() -> Option<u64> {
 pub fn used_bytes(stat: &str) -> u64 {
     let counters = stat.lines().filter_map(|line| line.split_once(' '));
     let used = counters.filter(|(name, _)| matches!(*name, "anon" | "shmem" | "sock"));
-    used.filter_map(|(_, bytes)| bytes.parse::<u64>().ok())
-        .sum()
+    used.filter_map(|(_, bytes)| bytes.parse::<u64>().ok()).sum()
 }
 
 /// The lowest of the machine's memory and the limits of the process and its control group.

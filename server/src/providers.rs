@@ -70,8 +70,7 @@ impl Providers {
     /// The setting that cannot be used.
     #[cfg(not(madsim))]
     pub fn new(config: &Config) -> Result<Self, ConfigError> {
-        let transport =
-            |mail: &Mail| Ok::<_, ConfigError>(Arc::new(smtp(mail)?) as Arc<dyn MailTransport>);
+        let transport = |mail: &Mail| Ok::<_, ConfigError>(Arc::new(smtp(mail)?) as Arc<dyn MailTransport>);
         enable_outgoing_proxy(config)?;
         let human_check = config.human_check.as_ref().map(SiteVerify::new);
         let human_check = human_check.transpose()?;
@@ -133,10 +132,7 @@ pub fn smtp(mail: &Mail) -> Result<Smtp, ConfigError> {
                 reason: "replaces mail.password_file: set one of them".to_owned(),
             });
         }
-        (Some(file), None) => (
-            "mail.password_file",
-            Some(Secret::PasswordFile(file.clone())),
-        ),
+        (Some(file), None) => ("mail.password_file", Some(Secret::PasswordFile(file.clone()))),
         (None, token) => ("mail.token_file", token.clone().map(Secret::TokenFile)),
     };
     // They are read again for each login. A missing file is noticed now.

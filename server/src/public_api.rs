@@ -14,11 +14,7 @@ use crate::config::{Config, ConfigError};
 use crate::providers::Providers;
 use crate::run::RunError;
 
-pub(crate) fn context(
-    config: &Config,
-    backend: Arc<dyn Backend>,
-    providers: &Providers,
-) -> Result<Context, RunError> {
+pub(crate) fn context(config: &Config, backend: Arc<dyn Backend>, providers: &Providers) -> Result<Context, RunError> {
     let config = with_providers(config, providers)?;
     Context::new(backend, config, providers.payments.clone()).map_err(RunError::Failed)
 }
@@ -110,14 +106,8 @@ mod tests {
         );
         config.validate().expect("valid");
         let api = api_config(&config, false).expect("valid");
-        assert_eq!(
-            api.allowed_origins,
-            ["https://a.example", "http://b.example:8080"]
-        );
-        assert_eq!(
-            api.shop.public_url.as_deref(),
-            Some("https://tickets.example:443")
-        );
+        assert_eq!(api.allowed_origins, ["https://a.example", "http://b.example:8080"]);
+        assert_eq!(api.shop.public_url.as_deref(), Some("https://tickets.example:443"));
         assert!(config.is_shop_at("https://tickets.example"));
         assert!(!config.is_shop_at("https://tickets.example:8443"));
     }

@@ -70,10 +70,7 @@ impl Readiness {
 
     /// Resolves once [`Self::drain`] was called.
     pub async fn drained(&self) {
-        self.draining
-            .receiver()
-            .eventually(|draining| *draining)
-            .await;
+        self.draining.receiver().eventually(|draining| *draining).await;
     }
 
     /// Every reason why the node is not ready; empty when it is.
@@ -88,9 +85,7 @@ impl Readiness {
             miss("halted", detail.to_owned());
             return found;
         }
-        let router = replicas
-            .catalogue
-            .read(|catalogue, _, _| catalogue.router());
+        let router = replicas.catalogue.read(|catalogue, _, _| catalogue.router());
         let Some(router) = router else {
             let detail = if node.client().needs_id() {
                 "this node's data directory is empty, and it waits to join its cluster (usher cluster status)"
@@ -115,10 +110,7 @@ impl Readiness {
         if self.role == NodeRole::Core
             && let Some(shard) = router.shards().find(|shard| !is_open(shard.0))
         {
-            miss(
-                "fresh",
-                format!("this node has not opened shard {shard} yet"),
-            );
+            miss("fresh", format!("this node has not opened shard {shard} yet"));
         }
         for group in groups {
             if group.group > u32::from(router.count()) || self.is_excused(node, &group) {
@@ -131,10 +123,7 @@ impl Readiness {
             } else if let Some(halt) = group.halt {
                 // A group that has halted on most nodes must not take all of them out of the load balancer.
                 if halt.quarantine == Some(Quarantine::Rebuilding) {
-                    miss(
-                        "halted",
-                        format!("the state of group {id} is being rebuilt"),
-                    );
+                    miss("halted", format!("the state of group {id} is being rebuilt"));
                 } else if halt.is_left_behind {
                     let index = halt.index;
                     let detail = format!(
@@ -179,18 +168,13 @@ impl Readiness {
         let level = health.disk_space().level();
         if level > SpaceLevel::Ample && health.has_better_peer(Unfit::DiskFull(level)) {
             let free = health.disk_space().capacity();
-            let free = free.map_or(String::new(), |space| {
-                format!(" ({} MB left)", space.free >> 20)
-            });
+            let free = free.map_or(String::new(), |space| format!(" ({} MB left)", space.free >> 20));
             miss("disk", format!("the disk is full{free}: free some space"));
         }
         if let Some(read_model) = &self.read_model
             && !read_model.is_open()
         {
-            miss(
-                "read_model",
-                "the buyers' lists are not open yet".to_owned(),
-            );
+            miss("read_model", "the buyers' lists are not open yet".to_owned());
         }
         if let Some(tls) = &self.peer_tls
             && let Err(error) = tls.check_own_certificate()

@@ -53,8 +53,5 @@ pub(crate) async fn propose<F: Future<Output = Proposed>>(
         Err(_) | Ok(Acceptance::OrderRefused(_)) => false,
         Ok(_) => true,
     };
-    repeated
-        .ok()
-        .filter(is_success)
-        .ok_or(BackendError::OutcomeUnknown)
+    repeated.ok().filter(is_success).ok_or(BackendError::OutcomeUnknown)
 }

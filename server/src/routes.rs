@@ -69,11 +69,7 @@ impl From<Router> for Routes {
 
 impl Routes {
     /// The routes for buyers and organizers.
-    pub(crate) fn public(
-        api: &AppState,
-        router: Router,
-        member: Option<(Arc<Replicas>, Arc<Raise>)>,
-    ) -> Self {
+    pub(crate) fn public(api: &AppState, router: Router, member: Option<(Arc<Replicas>, Arc<Raise>)>) -> Self {
         Self {
             router,
             guard: None,
@@ -143,10 +139,8 @@ impl Public {
     fn is_ready(&self) -> bool {
         let now_ms = self.started.elapsed().as_millis() as u64;
         if now_ms >= self.next_check_ms.load(Ordering::Relaxed) {
-            self.is_ready
-                .store(self.api.backend.ready().is_ok(), Ordering::Relaxed);
-            self.next_check_ms
-                .store(now_ms + READINESS_KEPT_MS, Ordering::Relaxed);
+            self.is_ready.store(self.api.backend.ready().is_ok(), Ordering::Relaxed);
+            self.next_check_ms.store(now_ms + READINESS_KEPT_MS, Ordering::Relaxed);
         }
         self.is_ready.load(Ordering::Relaxed)
     }
@@ -154,10 +148,7 @@ impl Public {
     /// With a status of its own, because nginx chooses by status, and must not repeat what was refused for overload.
     fn not_ready(&self, request: &Request) -> Response {
         let code = Code::new(StatusCode::BAD_GATEWAY, "NOT_READY", "Not ready");
-        let problem = Problem::new(
-            code,
-            "this node is not ready: send the request to another one",
-        );
+        let problem = Problem::new(code, "this node is not ready: send the request to another one");
         let mut response = problem.render(&self.api.request_id(request.headers()));
         response.headers_mut().insert(NOT_READY, 1.into());
         response
@@ -173,9 +164,8 @@ impl Public {
             raise.pending()?;
             "this node is upgrading its data; /readyz tells what it waits for"
         };
-        (!is_probe(request)).then(|| {
-            Problem::new(Code::NOT_READY, detail).render(&self.api.request_id(request.headers()))
-        })
+        (!is_probe(request))
+            .then(|| Problem::new(Code::NOT_READY, detail).render(&self.api.request_id(request.headers())))
     }
 }
 
@@ -198,10 +188,7 @@ fn is_probe(request: &Request) -> bool {
 async fn discard_body(request: Request) {
     let mut body = request.into_body().into_data_stream();
     let reading = async { while let Some(Ok(_)) = body.next().await {} };
-    if tokio::time::timeout(DISCARD_TIMEOUT, reading)
-        .await
-        .is_err()
-    {
+    if tokio::time::timeout(DISCARD_TIMEOUT, reading).await.is_err() {
         tracing::debug!("the body of a refused request was not read to its end");
     }
 }

@@ -30,10 +30,9 @@ use super::closed_shop::{self, ResumeOrder};
 use super::config::{Config, ConfigError, Role};
 use super::front::service::{CoreParts, ForwardedRequests, ServiceForFronts};
 use super::leader_tasks::{
-    AlarmMailTask, ArchiveTask, CancelledEvents, CatalogueSync, DocumentFilesTask, DrawTask,
-    MailTask, OutboxRelay, PassNoticeTask, PaymentInboxTask, PaymentTask, PendingConsentTask,
-    PlacementReconciler, ReconciliationTask, ResaleWatchTask, RetentionTask, StandbyTask,
-    TimedReleaseTask, WebhookTask,
+    AlarmMailTask, ArchiveTask, CancelledEvents, CatalogueSync, DocumentFilesTask, DrawTask, MailTask, OutboxRelay,
+    PassNoticeTask, PaymentInboxTask, PaymentTask, PendingConsentTask, PlacementReconciler, ReconciliationTask,
+    ResaleWatchTask, RetentionTask, StandbyTask, TimedReleaseTask, WebhookTask,
 };
 use super::machines::{MachineFactory, Replicas};
 use super::membership::{Kept, ReconcilerStatus, RegistrationTask, ReplicaKeeper, Unregistered};
@@ -83,9 +82,7 @@ pub enum RunError {
     #[error("the node failed: {0}")]
     Failed(String),
     /// The node has stopped as requested, without the backup that a stop takes.
-    #[error(
-        "the last backup failed, so the backups lack the latest changes. The data directory has them. Cause: {0}"
-    )]
+    #[error("the last backup failed, so the backups lack the latest changes. The data directory has them. Cause: {0}")]
     LastBackup(String),
     /// Like [`Self::Failed`], because a replica that was opened after the start is damaged, or the node's data was replaced.
     #[error("the node failed: {0}")]
@@ -172,9 +169,7 @@ pub fn refusals(config: &Config) -> Vec<RunError> {
     let https = https.map(super::http_server::CertificateFiles::load);
     let acme = config.acme.as_ref().map(super::acme::check_settings);
     let of_files = [
-        secret_fingerprint::check_file(config)
-            .err()
-            .map(RunError::from),
+        secret_fingerprint::check_file(config).err().map(RunError::from),
         NodeTls::load(config).err().map(RunError::from),
         Providers::new(config).err().map(RunError::from),
         https.and_then(Result::err).map(RunError::from),
@@ -191,24 +186,14 @@ fn check_consensus(config: &Config) -> Result<(), RunError> {
         return Ok(());
     }
     let groups = vec![cluster::SYSTEM_GROUP];
-    let (node_config, _) = node_config(
-        config,
-        groups,
-        version::NEWEST,
-        None,
-        Instruments::default(),
-    );
+    let (node_config, _) = node_config(config, groups, version::NEWEST, None, Instruments::default());
     node_config.validate().map_err(StartError::from)?;
     Ok(())
 }
 
 /// Starts a node on this machine. It does not listen for HTTP yet: see [`Server::serve`].
 #[cfg(not(madsim))]
-pub fn run(
-    config: Config,
-    platform: Platform,
-    providers: Providers,
-) -> BoxFuture<'static, Result<Server, RunError>> {
+pub fn run(config: Config, platform: Platform, providers: Providers) -> BoxFuture<'static, Result<Server, RunError>> {
     run_with_panic(config, platform, providers, None)
 }
 
@@ -249,8 +234,7 @@ pub fn run_with_panic(
         let refreshes = super::os_setup::refresh_provider_keys(&server.state);
         server.tasks.extend(refreshes);
         let (config, replicas) = (server.config.clone(), server.replicas.clone());
-        let remembered =
-            super::payment_accounts::remember_default(config, server.node.client(), replicas);
+        let remembered = super::payment_accounts::remember_default(config, server.node.client(), replicas);
         server.tasks.push(BackgroundTask::spawn(remembered));
         let (client, replicas) = (server.node.client(), server.replicas.clone());
         let finished = super::version::finish_if_alone(client, replicas, server.raise.clone());
@@ -260,8 +244,7 @@ pub fn run_with_panic(
         if awaits_secret {
             let (config, replicas) = (server.config.clone(), server.replicas.clone());
             let (backend, checks) = (server.backend.clone(), checks.clone());
-            let compared =
-                secret_fingerprint::compare_with_state(config, backend, replicas, checks);
+            let compared = secret_fingerprint::compare_with_state(config, backend, replicas, checks);
             server.tasks.push(BackgroundTask::spawn(compared));
         }
         let follower = Follower {
@@ -287,9 +270,7 @@ pub fn run_with(
     providers: Providers,
     instruments: Instruments,
 ) -> BoxFuture<'static, Result<Server, RunError>> {
-    Box::pin(
-        async move { start(config, platform, providers, instruments, OsParts::default()).await },
-    )
+    Box::pin(async move { start(config, platform, providers, instruments, OsParts::default()).await })
 }
 
 async fn start(
@@ -323,8 +304,7 @@ async fn start(
 
     let step_observer = instruments.step_observer.clone();
     let groups = machines.keys().copied().collect();
-    let (mut options, storage) =
-        node_config(&config, groups, supports, peer_tls.clone(), instruments);
+    let (mut options, storage) = node_config(&config, groups, supports, peer_tls.clone(), instruments);
     options.feed.awaits_import = has_read_model;
     options.feed.keep_ms = options.feed.keep_ms.saturating_add(gap_ms);
     let node = Node::start_with(options, platform.clone(), storage, machines).await?;
@@ -337,14 +317,7 @@ async fn start(
         machines: factory,
     };
     let keeper = ReplicaKeeper::start(kept).await.map_err(RunError::Failed)?;
-    let read_model = has_read_model.then(|| {
-        Arc::new(ReadModel::start(
-            &config,
-            &node,
-            replicas.clone(),
-            &platform,
-        ))
-    });
+    let read_model = has_read_model.then(|| Arc::new(ReadModel::start(&config, &node, replicas.clone(), &platform)));
 
     let raise = Raise::new(replicas.clone());
     let resume_order = ResumeOrder::read(&config);
@@ -509,9 +482,7 @@ async fn start(
     let fronts: Arc<dyn FrontService> = Arc::new(ServiceForFronts { core });
     node.serve_fronts(Arc::downgrade(&fronts));
 
-    tasks.push(super::visit_reports::spawn(base::SaleContext::clone(
-        &context,
-    )));
+    tasks.push(super::visit_reports::spawn(base::SaleContext::clone(&context)));
     let sale = base::SaleContext::clone(&context);
     tasks.push(super::incident_reports::spawn(sale, node.clone()));
     tasks.extend(closed_shop::spawn(&config, resume_order, &context, &raise));
@@ -524,18 +495,12 @@ async fn start(
         replicas: replicas.clone(),
         read_model: read_model.clone(),
     };
-    state
-        .metrics
-        .add(move |registry| metrics.register(registry));
+    state.metrics.add(move |registry| metrics.register(registry));
     let role = config.role;
-    state
-        .metrics
-        .add(move |registry| super::metrics::role(role, registry));
+    state.metrics.add(move |registry| super::metrics::role(role, registry));
     let compared = replicas.clone();
     state.metrics.add(move |registry| {
-        let differences = compared
-            .catalogue
-            .read(|it, _, _| shared_settings::differences(it));
+        let differences = compared.catalogue.read(|it, _, _| shared_settings::differences(it));
         shared_settings::register_metric(differences.len(), registry);
     });
     let raised = raise.clone();
@@ -568,11 +533,7 @@ async fn start(
         mail_gate,
         _fronts: fronts,
         registration: RegistrationTask::spawn(&config, supports, &node, &replicas),
-        _archive_indexer: Indexer::spawn(
-            backend.archive_index.clone(),
-            backend.clone(),
-            node.client(),
-        ),
+        _archive_indexer: Indexer::spawn(backend.archive_index.clone(), backend.clone(), node.client()),
         _version_recorder: VersionRecorder::spawn(&node, &replicas),
         _blob_tasks: blob_tasks,
         backups: Arc::default(),

@@ -47,9 +47,7 @@ fn ids(config: &Config) -> String {
 
 fn fingerprint(config: &Config) -> Result<String, ConfigError> {
     let hash = Sha256::new_with_prefix("usher secret fingerprint");
-    Ok(text::hex(
-        &hash.chain_update(config.root_secret()?).finalize()[..16],
-    ))
+    Ok(text::hex(&hash.chain_update(config.root_secret()?).finalize()[..16]))
 }
 
 /// Whether [`FILE`] has the fingerprint of this secret. `None` if it is missing, or names other ids, which other checks report.
@@ -136,9 +134,8 @@ pub(crate) async fn compare_with_state(
     }
     // Founders with different secrets can all pass before the first report, so the check goes on until all have reported.
     loop {
-        let have_all_reported = catalogue.read(|it, _, _| {
-            it.registry().placement().version > 0 && it.reported_settings().all(|it| it.1.is_some())
-        });
+        let have_all_reported = catalogue
+            .read(|it, _, _| it.registry().placement().version > 0 && it.reported_settings().all(|it| it.1.is_some()));
         let fits = fits_state(&config, &replicas).is_ok_and(|fits| fits);
         let is_first = checks.awaits_secret.load(Ordering::Relaxed);
         // The file is written if the secret fits at first, and deleted if it no longer does.

@@ -47,9 +47,7 @@ impl SentAnswers {
                 return;
             }
         }
-        let (by, _, known) = answers
-            .entry(hash)
-            .or_insert((attempt, Instant::now(), fate));
+        let (by, _, known) = answers.entry(hash).or_insert((attempt, Instant::now(), fate));
         if *by == attempt {
             *known = fate;
         }

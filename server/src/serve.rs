@@ -34,10 +34,7 @@ impl Server {
     ///
     /// # Errors
     /// [`RunError::Stuck`] means that the node was not stopped: the process must exit at once.
-    pub async fn serve(
-        self,
-        stop: impl Future<Output = ()> + Send + 'static,
-    ) -> Result<(), RunError> {
+    pub async fn serve(self, stop: impl Future<Output = ()> + Send + 'static) -> Result<(), RunError> {
         self.serve_and_report(stop, |_| (), None).await
     }
 
@@ -74,8 +71,7 @@ impl Server {
     ) -> BoxFuture<'static, Result<(), RunError>> {
         Box::pin(async move {
             let (public, admin) = (routes.clone(), self.admin_router());
-            let listeners =
-                Listeners::open(&self.config, &self.state, self.tls.as_ref(), public, admin);
+            let listeners = Listeners::open(&self.config, &self.state, self.tls.as_ref(), public, admin);
             let listeners = listeners.await?;
             self.forwarded.serve(routes, listeners.threads.spawner());
             tracing::info!(

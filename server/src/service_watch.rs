@@ -35,11 +35,7 @@ struct Watch {
     accounts: Option<Accounts>,
 }
 
-pub(crate) fn payments(
-    node: Arc<Node>,
-    accounts: Accounts,
-    progress: CallProgress,
-) -> BackgroundTask {
+pub(crate) fn payments(node: Arc<Node>, accounts: Accounts, progress: CallProgress) -> BackgroundTask {
     let watch = Watch {
         node,
         service: Service::Payments,
@@ -52,10 +48,7 @@ pub(crate) fn payments(
 }
 
 /// Also returns the transport through which mails have to be sent.
-pub(crate) fn mail(
-    node: Arc<Node>,
-    transport: Arc<dyn MailTransport>,
-) -> (Arc<dyn MailTransport>, BackgroundTask) {
+pub(crate) fn mail(node: Arc<Node>, transport: Arc<dyn MailTransport>) -> (Arc<dyn MailTransport>, BackgroundTask) {
     let progress = CallProgress::default();
     let watched = WatchedMail {
         transport: transport.clone(),

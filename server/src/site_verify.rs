@@ -48,8 +48,7 @@ impl SiteVerify {
             reason,
         };
         let parse = |url: &String| -> Result<Uri, ConfigError> {
-            url.parse()
-                .map_err(|_| error(format!("{url} is not a URL")))
+            url.parse().map_err(|_| error(format!("{url} is not a URL")))
         };
         let (script, interface) = (parse(&settings.script)?, parse(&settings.verify_url)?);
         let host = script.authority().map_or("", |host| host.as_str());
@@ -59,8 +58,7 @@ impl SiteVerify {
             .collect();
         let tls = system_trust(None).map_err(error)?;
         let client = Client::new(&interface, &tls, LIMITS).map_err(error)?;
-        let secret = read_optional("human_check.secret_file", Some(&settings.secret_file))?
-            .unwrap_or_default();
+        let secret = read_optional("human_check.secret_file", Some(&settings.secret_file))?.unwrap_or_default();
         Ok(Self {
             widget: Widget {
                 script: settings.script.clone(),
@@ -69,10 +67,7 @@ impl SiteVerify {
                 origins: origins.join(" "),
             },
             secret: String::from_utf8_lossy(&secret).trim().to_owned(),
-            path: interface
-                .path_and_query()
-                .map_or("/", |path| path.as_str())
-                .to_owned(),
+            path: interface.path_and_query().map_or("/", |path| path.as_str()).to_owned(),
             client,
             sent: SentAnswers::default(),
         })
@@ -119,12 +114,11 @@ impl SiteVerify {
 /// The reason why there is no verdict about the visitor.
 fn read(reply: Result<Answer, Error>) -> Result<Verdict, String> {
     let reply = reply.map_err(|error| error.to_string())?;
-    let verdict: Verdict = serde_json::from_slice(&reply.body)
-        .map_err(|_| format!("status {} without a verdict", reply.status))?;
+    let verdict: Verdict =
+        serde_json::from_slice(&reply.body).map_err(|_| format!("status {} without a verdict", reply.status))?;
     // The others are about the visitor's answer.
-    let is_ours = |error: &&String| {
-        error.contains("secret") || ["internal-error", "bad-request"].contains(&error.as_str())
-    };
+    let is_ours =
+        |error: &&String| error.contains("secret") || ["internal-error", "bad-request"].contains(&error.as_str());
     match verdict.errors.iter().find(is_ours) {
         Some(error) => Err(error.clone()),
         None => Ok(verdict),
@@ -136,11 +130,7 @@ impl HumanCheck for SiteVerify {
         &self.widget
     }
 
-    fn verify<'a>(
-        &'a self,
-        answer: &'a str,
-        attempt: Attempt,
-    ) -> BoxFuture<'a, Result<bool, String>> {
+    fn verify<'a>(&'a self, answer: &'a str, attempt: Attempt) -> BoxFuture<'a, Result<bool, String>> {
         Box::pin(self.ask(answer, attempt))
     }
 }
@@ -250,17 +240,9 @@ mod tests {
             let client = Service::new(has_keys, used).client("s&cret").await;
             for answer in ["person", "person whose verdict was lost"] {
                 for _ in 0..3 {
-                    assert_eq!(
-                        client.verify(answer, ANN).await,
-                        Ok(true),
-                        "{answer}, {used}"
-                    );
+                    assert_eq!(client.verify(answer, ANN).await, Ok(true), "{answer}, {used}");
                 }
-                assert_eq!(
-                    client.verify(answer, BOB).await,
-                    Ok(false),
-                    "{answer}, {used}"
-                );
+                assert_eq!(client.verify(answer, BOB).await, Ok(false), "{answer}, {used}");
             }
         }
     }

@@ -58,9 +58,6 @@ mod tests {
         };
         assert_eq!(count(Ok(Bytes::new())).unwrap(), (2, 7, 8));
         let (part, reason) = (2, "unreadable".to_owned());
-        assert_eq!(
-            count(Err(RestoreError { part, reason })).unwrap_err().part,
-            2
-        );
+        assert_eq!(count(Err(RestoreError { part, reason })).unwrap_err().part, 2);
     }
 }

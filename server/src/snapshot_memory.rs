@@ -107,10 +107,7 @@ async fn snapshots_add_at_most_a_quarter_to_the_memory_of_the_state() {
     }
     for command in (0..PEOPLE).map(sign_in) {
         let mut people = replicas.people.write();
-        people
-            .machine
-            .apply(NOW, version::NEWEST, &command)
-            .unwrap();
+        people.machine.apply(NOW, version::NEWEST, &command).unwrap();
     }
     let state = HEAP.current_usage();
 

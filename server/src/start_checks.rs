@@ -28,13 +28,8 @@ pub(crate) struct StartChecks {
 impl StartChecks {
     /// The check that keeps the node from being ready.
     pub(crate) fn missing(&self) -> Option<Missing> {
-        let checks = [
-            ("secret", &self.awaits_secret),
-            ("clock", &self.awaits_clock),
-        ];
-        let (what, _) = checks
-            .into_iter()
-            .find(|(_, it)| it.load(Ordering::Relaxed))?;
+        let checks = [("secret", &self.awaits_secret), ("clock", &self.awaits_clock)];
+        let (what, _) = checks.into_iter().find(|(_, it)| it.load(Ordering::Relaxed))?;
         let detail = format!("this node's {what} is being compared with its data");
         Some(Missing { what, detail })
     }

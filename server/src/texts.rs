@@ -19,8 +19,6 @@ pub fn install_texts(config: &Config) -> Result<Vec<String>, ConfigError> {
     let folder = Folder::read(path, &web::text_tables());
     let folder = folder.map_err(|error| invalid(error.to_string()))?;
     let warnings = folder.warnings.clone();
-    folder
-        .install()
-        .map_err(|reason| invalid(reason.to_owned()))?;
+    folder.install().map_err(|reason| invalid(reason.to_owned()))?;
     Ok(warnings)
 }

@@ -130,15 +130,8 @@ pub struct SoldView {
 }
 
 /// `record` looks an event up in the catalogue, for the names of sections.
-pub fn view(
-    ledger: &Ledger,
-    applied: u64,
-    record: &dyn Fn(EventId) -> Option<Arc<EventRecord>>,
-) -> VerificationView {
-    let orders = ledger
-        .orders()
-        .into_iter()
-        .map(|order| order_view(ledger, order));
+pub fn view(ledger: &Ledger, applied: u64, record: &dyn Fn(EventId) -> Option<Arc<EventRecord>>) -> VerificationView {
+    let orders = ledger.orders().into_iter().map(|order| order_view(ledger, order));
     let mut sold: BTreeMap<SectionKey, Vec<Ticket>> = BTreeMap::new();
     for ticket in ledger.tickets().sorted() {
         if ticket.state == TicketState::Valid {
@@ -160,11 +153,7 @@ pub fn view(
     }
     let outboxes = ledger.outboxes();
     let undelivered = outboxes.filter(|(_, outbox)| !outbox.is_empty()).count();
-    let digest = ledger
-        .digest()
-        .iter()
-        .map(|byte| format!("{byte:02x}"))
-        .collect();
+    let digest = ledger.digest().iter().map(|byte| format!("{byte:02x}")).collect();
     VerificationView {
         applied,
         now_ms: ledger.now().0,
@@ -182,13 +171,8 @@ pub fn view(
 fn order_view(ledger: &Ledger, order: &Order) -> OrderView {
     let totals = Totals::of(&*ledger.postings(order));
     let (at_provider, pending) = (totals.balance(Account::Provider), totals.money().pending);
-    let price = if order.is_paid() {
-        order.amount()
-    } else {
-        Money::ZERO
-    };
-    let at_tills = totals
-        .sum(|flow| flow.kind == PostingKind::Payment && flow.debit != Account::Provider)
+    let price = if order.is_paid() { order.amount() } else { Money::ZERO };
+    let at_tills = totals.sum(|flow| flow.kind == PostingKind::Payment && flow.debit != Account::Provider)
         - totals.sum(|flow| flow.kind == PostingKind::Refund && flow.credit == Account::Owed);
     let taken_at_office = unsigned(at_tills).min(price);
     let invoice = order.invoice();
@@ -206,10 +190,7 @@ fn order_view(ledger: &Ledger, order: &Order) -> OrderView {
             let letters = event.plan.rules.currency;
             letters.into_iter().map(char::from).collect()
         }),
-        tickets: order
-            .tickets()
-            .map(|ticket| Uuid::from_u128(ticket.0))
-            .collect(),
+        tickets: order.tickets().map(|ticket| Uuid::from_u128(ticket.0)).collect(),
         invoice: invoice
             .iter()
             .flat_map(|invoice| invoice.invoice_numbers())
@@ -223,11 +204,7 @@ fn order_view(ledger: &Ledger, order: &Order) -> OrderView {
     }
 }
 
-fn section_view(
-    section: &Section,
-    tickets: &[Ticket],
-    record: Option<&EventRecord>,
-) -> SectionView {
+fn section_view(section: &Section, tickets: &[Ticket], record: Option<&EventRecord>) -> SectionView {
     let (key, counts) = (section.key(), section.counts());
     let name = record.map_or_else(
         || format!("#{}", key.section.0),
@@ -235,9 +212,7 @@ fn section_view(
     );
     let sold = tickets.iter().map(|ticket| SoldView {
         seat: match (ticket.seat, section.shape()) {
-            (Some(seat), Shape::Seated { seats_per_row, .. }) => {
-                seat_id(&name, seats_per_row, seat)
-            }
+            (Some(seat), Shape::Seated { seats_per_row, .. }) => seat_id(&name, seats_per_row, seat),
             _ => name.clone(),
         },
         order_id: Uuid::from_u128(ticket.order.0),

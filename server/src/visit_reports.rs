@@ -18,10 +18,7 @@ pub(crate) fn spawn(context: SaleContext) -> BackgroundTask {
 #[cfg(not(madsim))]
 pub(crate) async fn send_last(context: &SaleContext) {
     let wait = std::time::Duration::from_secs(1);
-    if tokio::time::timeout(wait, context.report_visits())
-        .await
-        .is_err()
-    {
+    if tokio::time::timeout(wait, context.report_visits()).await.is_err() {
         tracing::warn!("the last visits were not reported");
     }
 }

@@ -27,11 +27,7 @@ pub fn read(config: &Config) -> Result<WalletKeys, ConfigError> {
     Ok(WalletKeys {
         apple: config.apple_wallet.as_ref().map(apple).transpose()?,
         google: config.google_wallet.as_ref().map(google).transpose()?,
-        google_api: config
-            .google_wallet
-            .is_some()
-            .then(google_api)
-            .transpose()?,
+        google_api: config.google_wallet.is_some().then(google_api).transpose()?,
     })
 }
 

@@ -67,13 +67,8 @@ impl WebhookClient {
         // The settings may have changed since the URL was accepted.
         let url = self.destinations.check_url(&request.url);
         let url = url.map_err(|_| WebhookError::DestinationRefused)?;
-        let query = url
-            .query()
-            .map_or(String::new(), |query| format!("?{query}"));
-        let (path, timestamp) = (
-            format!("{}{query}", url.path()),
-            request.timestamp.to_string(),
-        );
+        let query = url.query().map_or(String::new(), |query| format!("?{query}"));
+        let (path, timestamp) = (format!("{}{query}", url.path()), request.timestamp.to_string());
         let headers = [
             ("webhook-id", request.id.as_str()),
             ("webhook-timestamp", timestamp.as_str()),
@@ -93,10 +88,7 @@ impl WebhookClient {
 }
 
 impl WebhookTransport for WebhookClient {
-    fn post<'a>(
-        &'a self,
-        request: &'a WebhookRequest,
-    ) -> BoxFuture<'a, Result<WebhookAnswer, WebhookError>> {
+    fn post<'a>(&'a self, request: &'a WebhookRequest) -> BoxFuture<'a, Result<WebhookAnswer, WebhookError>> {
         Box::pin(self.send(request))
     }
 }
@@ -125,10 +117,7 @@ mod tests {
                 while !request.ends_with(b"{}") {
                     request.push(stream.read_u8().await.expect("a whole request"));
                 }
-                stream
-                    .write_all(head.as_bytes())
-                    .await
-                    .expect("the client reads");
+                stream.write_all(head.as_bytes()).await.expect("the client reads");
                 while !body.is_empty() && stream.write_all(body).await.is_ok() {}
             }
         });
@@ -137,10 +126,7 @@ mod tests {
 
     async fn post(allowed: &[&str], url: String) -> Result<WebhookAnswer, WebhookError> {
         let destinations = Destinations {
-            allowed: allowed
-                .iter()
-                .map(|block| block.parse().expect("a block"))
-                .collect(),
+            allowed: allowed.iter().map(|block| block.parse().expect("a block")).collect(),
             allows_http: true,
         };
         let request = WebhookRequest {
@@ -150,10 +136,7 @@ mod tests {
             signature: "v1,b".to_owned(),
             body: b"{}".to_vec(),
         };
-        WebhookClient::new(destinations)
-            .expect("TLS")
-            .post(&request)
-            .await
+        WebhookClient::new(destinations).expect("TLS").post(&request).await
     }
 
     const LOOPBACK: &[&str] = &["127.0.0.1"];
@@ -169,19 +152,14 @@ mod tests {
         assert_eq!(connections.load(Ordering::SeqCst), 0);
         for url in urls {
             let answer = post(LOOPBACK, url).await.expect("an answer");
-            assert_eq!(
-                (answer.status, answer.retry_after.as_deref()),
-                (503, Some("7"))
-            );
+            assert_eq!((answer.status, answer.retry_after.as_deref()), (503, Some("7")));
         }
     }
 
     #[tokio::test]
     async fn a_redirect_is_not_followed() {
         let (other, connections) = receiver(BUSY.to_owned(), b"").await;
-        let head = format!(
-            "HTTP/1.1 307 Moved\r\nLocation: http://127.0.0.1:{other}/\r\nContent-Length: 0\r\n\r\n"
-        );
+        let head = format!("HTTP/1.1 307 Moved\r\nLocation: http://127.0.0.1:{other}/\r\nContent-Length: 0\r\n\r\n");
         let (port, _) = receiver(head, b"").await;
         let answer = post(LOOPBACK, format!("http://127.0.0.1:{port}/")).await;
         assert_eq!(answer.map(|answer| answer.status), Ok(307));
@@ -192,10 +170,7 @@ mod tests {
     async fn an_endless_answer_is_cut_off() {
         for (head, expected) in [
             ("HTTP/1.1 200 OK\r\n\r\n", Ok(200)),
-            (
-                "HTTP/1.1 200 OK\r\nEndless: ",
-                Err(WebhookError::ConnectionFailed),
-            ),
+            ("HTTP/1.1 200 OK\r\nEndless: ", Err(WebhookError::ConnectionFailed)),
         ] {
             let (port, _) = receiver(head.to_owned(), &[b'a'; 4_096]).await;
             let answer = post(LOOPBACK, format!("http://127.0.0.1:{port}/")).await;

@@ -94,12 +94,8 @@ mod simulated {
                 let again = format!("steps --seed {seed}");
                 (Plan::new(Scenario::steps(seed)), options, again)
             }
-            Command::Replay {
-                plan: path,
-                options,
-            } => {
-                let text = std::fs::read_to_string(&path)
-                    .map_err(|error| format!("{}: {error}", path.display()))?;
+            Command::Replay { plan: path, options } => {
+                let text = std::fs::read_to_string(&path).map_err(|error| format!("{}: {error}", path.display()))?;
                 let again = format!("replay {}", path.display());
                 (Plan::parse(&text)?, options, again)
             }

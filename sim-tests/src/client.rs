@@ -27,9 +27,7 @@ impl Reply {
     pub fn code(&self) -> String {
         match self {
             Self::Unknown => "unknown".to_owned(),
-            Self::Answered(status, body) => body["error"]
-                .as_str()
-                .map_or_else(|| status.to_string(), str::to_owned),
+            Self::Answered(status, body) => body["error"].as_str().map_or_else(|| status.to_string(), str::to_owned),
         }
     }
 
@@ -75,13 +73,7 @@ impl<D: Endpoint> Client<D> {
     }
 
     /// Obtains a development token for this role; repeats the request until it succeeds.
-    pub async fn sign_in(
-        endpoint: Arc<D>,
-        history: Arc<History>,
-        entropy: u64,
-        name: &str,
-        role: &str,
-    ) -> Self {
+    pub async fn sign_in(endpoint: Arc<D>, history: Arc<History>, entropy: u64, name: &str, role: &str) -> Self {
         let mut client = Self::new(endpoint, history, entropy, name);
         let body = serde_json::json!({ "subject": name, "role": role });
         loop {
@@ -124,14 +116,7 @@ impl<D: Endpoint> Client<D> {
     }
 
     /// The same with another token.
-    pub async fn call_as(
-        &self,
-        token: &str,
-        method: &str,
-        path: &str,
-        key: Option<&str>,
-        body: &Value,
-    ) -> Reply {
+    pub async fn call_as(&self, token: &str, method: &str, path: &str, key: Option<&str>, body: &Value) -> Reply {
         let call = ClientRequest {
             token,
             method,
@@ -144,14 +129,7 @@ impl<D: Endpoint> Client<D> {
     }
 
     /// Sends one request to the node that follows from `at`.
-    pub async fn call_at(
-        &self,
-        at: u64,
-        method: &str,
-        path: &str,
-        key: Option<&str>,
-        body: &Value,
-    ) -> Reply {
+    pub async fn call_at(&self, at: u64, method: &str, path: &str, key: Option<&str>, body: &Value) -> Reply {
         let call = ClientRequest {
             token: &self.token,
             method,

@@ -98,10 +98,7 @@ impl CommittedLog {
     pub fn restored(&self, node: usize, restored: RestoredState<'_>) {
         let mut inner = self.lock();
         let RestoredState {
-            group,
-            index,
-            at_start,
-            ..
+            group, index, at_start, ..
         } = restored;
         inner.safety.started_at(node, group, index, at_start);
         if index > 0 {
@@ -113,12 +110,8 @@ impl CommittedLog {
     pub fn replicated(&self, node: usize, applied: AppliedEntry<'_>) {
         let now = (self.elapsed)();
         let mut inner = self.lock();
-        let AppliedEntry {
-            group, index, term, ..
-        } = applied;
-        let batch = applied
-            .entry
-            .map(|entry| (entry.stamp, entry.commands.to_vec()));
+        let AppliedEntry { group, index, term, .. } = applied;
+        let batch = applied.entry.map(|entry| (entry.stamp, entry.commands.to_vec()));
         let proposed_at = batch
             .as_ref()
             .and_then(|(stamp, _)| inner.proposed.get(&stamp.draw).copied());
@@ -190,7 +183,11 @@ impl Inner {
         if known != digest {
             self.replica_differences.push(format!(
                 "group {group}: node {} is at {:02x}{:02x} after entry {index}, another was at {:02x}{:02x}",
-                node + 1, digest[0], digest[1], known[0], known[1]
+                node + 1,
+                digest[0],
+                digest[1],
+                known[0],
+                known[1]
             ));
         }
     }

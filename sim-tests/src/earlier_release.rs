@@ -65,9 +65,9 @@ fn has_unknown_rejection(command: &Command) -> bool {
     let Command::Deliver { messages, .. } = command else {
         return false;
     };
-    messages.iter().any(|message| {
-        matches!(message, Message::LegRefused { why, .. } if why.number() > REJECTION_NUMBER_MAX)
-    })
+    messages
+        .iter()
+        .any(|message| matches!(message, Message::LegRefused { why, .. } if why.number() > REJECTION_NUMBER_MAX))
 }
 
 /// Decodes with the previous schema. The encoded result lacks what that schema does not contain.
@@ -148,10 +148,7 @@ impl Machine for EarlierMachine {
         // The first part is a header without a schema.
         for (number, part) in parts.iter_mut().enumerate().skip(1) {
             let read = read_part(self.group, part);
-            *part = read.map_err(|reason| RestoreError {
-                part: number,
-                reason,
-            })?;
+            *part = read.map_err(|reason| RestoreError { part: number, reason })?;
         }
         self.machine.restore(parts)
     }

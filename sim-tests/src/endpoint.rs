@@ -19,11 +19,7 @@ pub struct Answer {
 pub trait Endpoint: Send + Sync + 'static {
     /// Sends a request to the node that follows from `at` (any number). `None`: there was no answer, and the
     /// request may or may not have taken effect.
-    fn exchange(
-        &self,
-        at: u64,
-        request: Request<Bytes>,
-    ) -> impl Future<Output = Option<Answer>> + Send;
+    fn exchange(&self, at: u64, request: Request<Bytes>) -> impl Future<Output = Option<Answer>> + Send;
 
     fn nodes(&self) -> u64;
 

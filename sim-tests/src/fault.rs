@@ -10,11 +10,7 @@ use serde::{Deserialize, Serialize};
 #[serde(rename_all = "snake_case", tag = "what")]
 pub enum Fault {
     /// A node is killed and restarted. With `power`, its disk loses or tears unsynced writes.
-    Kill {
-        node: Target,
-        power: bool,
-        down_ms: u64,
-    },
+    Kill { node: Target, power: bool, down_ms: u64 },
     /// All nodes lose power at once.
     PowerCut { down_ms: u64 },
     /// More than half of the nodes are killed at once.
@@ -161,11 +157,7 @@ pub enum Fault {
     /// A node's disk does not complete any sync for a while.
     Stall { node: Target, for_ms: u64 },
     /// A node's wall clock jumps and is corrected later.
-    ClockJump {
-        node: Target,
-        by_ms: i64,
-        for_ms: u64,
-    },
+    ClockJump { node: Target, by_ms: i64, for_ms: u64 },
     /// A member is replaced: the new node becomes learner and voter, and the old one is removed.
     Replace { node: Target },
     /// A leader is asked to transfer its leadership.

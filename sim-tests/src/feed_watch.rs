@@ -73,20 +73,12 @@ struct Inner {
 impl FeedWatch {
     /// A replica has applied an entry.
     pub fn applied(&self, node: usize, group: u32, index: u64) {
-        self.lock()
-            .applied
-            .entry((node, group))
-            .or_default()
-            .add(index);
+        self.lock().applied.entry((node, group)).or_default().add(index);
     }
 
     /// A replica continues from a snapshot, or starts empty.
     pub fn restored(&self, node: usize, group: u32, index: u64) {
-        self.lock()
-            .applied
-            .entry((node, group))
-            .or_default()
-            .restore(index);
+        self.lock().applied.entry((node, group)).or_default().restore(index);
     }
 
     /// Records the gaps of a node that has just started, before its peers can fill them.
@@ -98,9 +90,7 @@ impl FeedWatch {
 
     /// Reads and records the whole feeds of all members of a settled cluster.
     pub async fn settled(&self, members: &[(usize, Arc<Node>)]) {
-        let feeds = members
-            .iter()
-            .flat_map(|(number, node)| self.look(*number, node));
+        let feeds = members.iter().flat_map(|(number, node)| self.look(*number, node));
         let feeds: Vec<_> = feeds.collect();
         let mut replicas = Vec::new();
         for (mut replica, feed) in feeds {
@@ -143,8 +133,7 @@ pub fn are_complete(members: &[(usize, Arc<Node>)]) -> bool {
     let mut gaps = BTreeMap::new();
     let mut all = members.iter().flat_map(|(_, node)| feeds(node));
     all.all(|(group, feed)| {
-        feed.status().missing == 0
-            && *gaps.entry(group).or_insert_with(|| feed.gaps()) == feed.gaps()
+        feed.status().missing == 0 && *gaps.entry(group).or_insert_with(|| feed.gaps()) == feed.gaps()
     })
 }
 

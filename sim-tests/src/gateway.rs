@@ -284,8 +284,7 @@ impl Provider {
     /// Number of payments that were ever declined or cancelled, by order.
     pub fn refusals(&self) -> BTreeMap<String, usize> {
         let refused = self.refused.lock().expect(POISONED);
-        let count =
-            |(order, payments): (&String, &BTreeSet<String>)| (order.clone(), payments.len());
+        let count = |(order, payments): (&String, &BTreeSet<String>)| (order.clone(), payments.len());
         refused.iter().map(count).collect()
     }
 
@@ -419,18 +418,13 @@ impl Provider {
             let _ = reply.send(GatewayAnswer::Unknown);
             return;
         }
-        self.keys()
-            .running
-            .insert(call_key.clone(), payment_id(&call));
+        self.keys().running.insert(call_key.clone(), payment_id(&call));
         let has_refund = || self.refund_state(&payment_id(&call), &call.key).is_some();
         let had_refund = has_refund();
         let answer = self.answer(step, &call).await;
         self.keys().running.remove(&call_key);
         if has_refund() && !had_refund {
-            tokio::spawn(
-                self.clone()
-                    .after_refund(payment_id(&call), call.key.clone()),
-            );
+            tokio::spawn(self.clone().after_refund(payment_id(&call), call.key.clone()));
         }
         if step == PaymentStep::Capture && matches!(answer, GatewayAnswer::Done { .. }) {
             self.after_capture(&call);
@@ -451,10 +445,7 @@ impl Provider {
 
     /// Revises a refusal: the money is reserved after all, and only a webhook reports it.
     async fn revise_refusal(self: Arc<Self>, call: PaymentCall) {
-        if !self
-            .random
-            .percent(self.fault_rates().revised_refusal_percent)
-        {
+        if !self.random.percent(self.fault_rates().revised_refusal_percent) {
             return;
         }
         self.wait(self.random.between(500, 10_000)).await;
@@ -478,13 +469,11 @@ impl Provider {
         }
         let stored = self.keys().errors.get(&call_key).copied();
         if stored.is_some_and(|until| Instant::now() < until) {
-            self.fault_counts
-                .count("34 a stored error is answered again");
+            self.fault_counts.count("34 a stored error is answered again");
             return GatewayAnswer::Unknown;
         }
         if stored.is_none() && self.happens(fault_rates.stored_error_percent) {
-            self.fault_counts
-                .count("34 an error is stored under its key");
+            self.fault_counts.count("34 an error is stored under its key");
             let until = Instant::now() + Duration::from_secs(self.random.between(3, 30));
             self.keys().errors.insert(call_key, until);
             if self.random.percent(50) {

@@ -114,10 +114,7 @@ impl History {
     }
 
     pub fn success(&self, success: Success) {
-        self.note(&format!(
-            "{:?} {} {:?}",
-            success.kind, success.order, success.seats
-        ));
+        self.note(&format!("{:?} {} {:?}", success.kind, success.order, success.seats));
         self.lock().successes.push(success);
     }
 
@@ -136,9 +133,7 @@ impl History {
     }
 
     pub fn forbidden_request(&self, forbidden_request: ForbiddenRequest) {
-        let ForbiddenRequest {
-            who, what, reply, ..
-        } = &forbidden_request;
+        let ForbiddenRequest { who, what, reply, .. } = &forbidden_request;
         self.note(&format!("{who} tries {what}: {}", reply.code()));
         self.lock().forbidden_requests.push(forbidden_request);
     }

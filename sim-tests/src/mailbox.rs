@@ -83,8 +83,7 @@ impl Mailbox {
     /// Whether a mail has arrived at an address, with this name in its `Message-ID`.
     pub fn has_mail(&self, address: &str, name: &str) -> bool {
         let ids = self.ids.lock().expect("no holder of the lock panics");
-        ids.iter()
-            .any(|(id, to)| to == address && id.contains(name))
+        ids.iter().any(|(id, to)| to == address && id.contains(name))
     }
 
     /// How many different announcements and reminders of events have arrived at an address. A repetition has the same `Message-ID`.
@@ -193,10 +192,7 @@ impl Mailbox {
             }
             let is_ticket = |file: &Attachment| file.content_type == "application/pdf";
             if message.attachments.iter().any(is_ticket) {
-                let mut with_tickets = self
-                    .with_tickets
-                    .lock()
-                    .expect("no holder of the lock panics");
+                let mut with_tickets = self.with_tickets.lock().expect("no holder of the lock panics");
                 let mails = with_tickets.entry(message.to.clone()).or_default();
                 mails.push(message.text.clone());
             }

@@ -62,9 +62,7 @@ pub async fn run(world: Arc<World>, history: Arc<History>, faults: Vec<TimedFaul
         })
         .collect();
     for injection in injections {
-        injection
-            .await
-            .expect("a fault panics only on a bug of the simulator");
+        injection.await.expect("a fault panics only on a bug of the simulator");
     }
 }
 

@@ -172,8 +172,7 @@ impl SyncLatency {
         let mut waited = false;
         while self.has_to_wait(path) {
             if !std::mem::replace(&mut waited, true) {
-                self.fault_counts
-                    .count("21 a sync waits for a stalled disk");
+                self.fault_counts.count("21 a sync waits for a stalled disk");
             }
             // In short intervals, because the faults may end meanwhile.
             tokio::time::sleep(Duration::from_millis(100)).await;

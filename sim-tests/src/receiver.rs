@@ -52,16 +52,12 @@ impl Receiver {
     fn take(&self, request: &WebhookRequest) {
         let mut received = self.received();
         received.ids.insert(request.id.clone());
-        received.has_gap_notice |=
-            String::from_utf8_lossy(&request.body).contains("webhook.feed_gone");
+        received.has_gap_notice |= String::from_utf8_lossy(&request.body).contains("webhook.feed_gone");
     }
 }
 
 impl WebhookTransport for Receiver {
-    fn post<'a>(
-        &'a self,
-        request: &'a WebhookRequest,
-    ) -> BoxFuture<'a, Result<WebhookAnswer, WebhookError>> {
+    fn post<'a>(&'a self, request: &'a WebhookRequest) -> BoxFuture<'a, Result<WebhookAnswer, WebhookError>> {
         Box::pin(async move {
             let answer = |status| WebhookAnswer {
                 status,

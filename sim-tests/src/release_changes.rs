@@ -15,16 +15,11 @@ pub fn release_changes(upgrades_ms: &[u64], trials_ms: &[u64]) -> Vec<ReleaseCha
     let of_node = |(node, upgrade): (usize, &u64)| {
         let trial = trials_ms.get(node).copied().unwrap_or(0);
         let tried = upgrade.checked_sub(2 * trial).filter(|_| trial > 0);
-        let change = |at_ms, is_return| ReleaseChange {
-            at_ms,
-            node,
-            is_return,
-        };
+        let change = |at_ms, is_return| ReleaseChange { at_ms, node, is_return };
         let trial = tried.map(|from| [change(from, false), change(from + trial, true)]);
         trial.into_iter().flatten().chain([change(*upgrade, false)])
     };
-    let mut changes: Vec<ReleaseChange> =
-        upgrades_ms.iter().enumerate().flat_map(of_node).collect();
+    let mut changes: Vec<ReleaseChange> = upgrades_ms.iter().enumerate().flat_map(of_node).collect();
     changes.sort_unstable();
     changes
 }

@@ -43,8 +43,8 @@ use crate::world::phases::{self, TourSale};
 use crate::world::reminders;
 use crate::world::scale_out::ScaleOut;
 use crate::world::{
-    RunningNode, World, accounts, archivist, backups, corrupted_state, drills, formation, fronts,
-    groups, lost_shard, operator, providers, refused_addresses, rolling_upgrade, unverified,
+    RunningNode, World, accounts, archivist, backups, corrupted_state, drills, formation, fronts, groups, lost_shard,
+    operator, providers, refused_addresses, rolling_upgrade, unverified,
 };
 use crate::{feed_watch, timeline, unfinished_refunds};
 
@@ -126,11 +126,8 @@ pub async fn run(plan: Plan) -> Verdict {
     let mut event = workload::create_events(&world, &history, &world.scenario).await;
     workload::create_small_event(&world, &history, &world.scenario, &mut event).await;
 
-    let tour =
-        workload::tour::Tour::create(world.clone(), history.clone(), &event, &world.scenario).await;
-    let group =
-        workload::groups::Group::create(world.clone(), history.clone(), &event, &world.scenario)
-            .await;
+    let tour = workload::tour::Tour::create(world.clone(), history.clone(), &event, &world.scenario).await;
+    let group = workload::groups::Group::create(world.clone(), history.clone(), &event, &world.scenario).await;
     let tour_sale = TourSale::create(&world, &history, &event).await;
     let rush = unverified::create_event(&world, &history, &event).await;
     let company = groups::create_event(&world, &history, &event).await;
@@ -145,11 +142,7 @@ pub async fn run(plan: Plan) -> Verdict {
     let begun = elapsed();
     let upgrader = tokio::spawn(rolling_upgrade::keep(world.clone(), history.clone()));
     let operator = tokio::spawn(operator::work(world.clone(), history.clone()));
-    let accounts = tokio::spawn(accounts::work(
-        world.clone(),
-        event.clone(),
-        history.clone(),
-    ));
+    let accounts = tokio::spawn(accounts::work(world.clone(), event.clone(), history.clone()));
     let (consumer, subscriber) = integrators(&world, &event, &history);
     let (scenario, watched) = (world.scenario.clone(), event.clone());
     let maps = workload::map_watcher::watch(world.clone(), history.clone(), scenario, watched);
@@ -166,9 +159,7 @@ pub async fn run(plan: Plan) -> Verdict {
     ]);
     tasks.extend(company.map(|it| tokio::spawn(groups::work(world.clone(), it, history.clone()))));
     tasks.extend(rush.map(|it| tokio::spawn(unverified::work(world.clone(), it, history.clone()))));
-    tasks.extend(
-        club_night.map(|it| tokio::spawn(reminders::work(world.clone(), it, history.clone()))),
-    );
+    tasks.extend(club_night.map(|it| tokio::spawn(reminders::work(world.clone(), it, history.clone()))));
     tasks.extend(tour.map(|tour| tokio::spawn(tour.play())));
     tasks.extend(tour_sale.map(|sale| tokio::spawn(sale.play())));
     tasks.extend(world.scenario.festival.then(|| {
@@ -181,10 +172,7 @@ pub async fn run(plan: Plan) -> Verdict {
         ))
     }));
     if world.scenario.second_account.is_some() {
-        tasks.push(tokio::spawn(providers::cause_outages(
-            world.clone(),
-            history.clone(),
-        )));
+        tasks.push(tokio::spawn(providers::cause_outages(world.clone(), history.clone())));
     }
     tasks.extend(world.scenario.bank_transfers.then(|| {
         let entropy = world.scenario.entropy;
@@ -202,8 +190,7 @@ pub async fn run(plan: Plan) -> Verdict {
     tasks.extend(group.map(|group| tokio::spawn(group.play())));
     let sale = async {
         for task in tasks {
-            task.await
-                .expect("a task panics only on a bug of the simulator");
+            task.await.expect("a task panics only on a bug of the simulator");
         }
     };
     if tokio::time::timeout(SALE_WITHIN, sale).await.is_err() {
@@ -256,9 +243,7 @@ pub async fn run(plan: Plan) -> Verdict {
     if violations.is_empty() {
         violations.extend(match lost_shard::run(&world, &history, &event).await {
             Some(found) => found,
-            None if world.scenario.refused_addresses > 0 => {
-                refused_addresses::check(&world, &history).await
-            }
+            None if world.scenario.refused_addresses > 0 => refused_addresses::check(&world, &history).await,
             None => drills::run(&world, &history).await,
         });
     }
@@ -290,18 +275,8 @@ fn integrators(
     history: &Arc<History>,
 ) -> (JoinHandle<()>, JoinHandle<Option<Subscriber<World>>>) {
     let (scenario, event) = (&world.scenario, &event.event_id);
-    let follow = consumer::follow(
-        world.clone(),
-        history.clone(),
-        scenario.clone(),
-        event.clone(),
-    );
-    let subscribe = Subscriber::subscribe(
-        world.clone(),
-        history.clone(),
-        scenario.clone(),
-        event.clone(),
-    );
+    let follow = consumer::follow(world.clone(), history.clone(), scenario.clone(), event.clone());
+    let subscribe = Subscriber::subscribe(world.clone(), history.clone(), scenario.clone(), event.clone());
     (tokio::spawn(follow), tokio::spawn(subscribe))
 }
 
@@ -318,9 +293,7 @@ async fn buyers(
     for person in people {
         let (world, event, history) = context();
         let entropy = world.scenario.entropy;
-        buyers.push(tokio::spawn(workload::buyer(
-            world, event, history, entropy, person,
-        )));
+        buyers.push(tokio::spawn(workload::buyer(world, event, history, entropy, person)));
     }
     if world.scenario.cross_shard_orders > 0 {
         for n in 0..world.scenario.buyers {
@@ -347,10 +320,7 @@ async fn settle_twice(
     let still = self::left_over(world);
     left_over.retain(|leg| still.contains(leg));
     let evidence = settle(world, history, event, violations).await;
-    let evidence = evidence.map(|evidence| Evidence {
-        left_over,
-        ..evidence
-    });
+    let evidence = evidence.map(|evidence| Evidence { left_over, ..evidence });
     if evidence.is_some() {
         accounts::check_news(world);
     }
@@ -470,19 +440,14 @@ async fn look_at_waiting_orders(world: &World) {
 /// Whether every group has a leader that all replicas follow and has applied its whole log. Before a new leader
 /// has committed an entry of its own, replicas can agree on an older state (seed 39).
 fn led(running: &[RunningNode]) -> Result<(), String> {
-    let groups: Vec<_> = running
-        .iter()
-        .map(|running| running.node.status())
-        .collect();
+    let groups: Vec<_> = running.iter().map(|running| running.node.status()).collect();
     for status in groups.iter().flatten() {
-        let leader = groups.iter().flatten().find(|other| {
-            other.group == status.group && other.term == status.term && other.role == Role::Leader
-        });
+        let leader = groups
+            .iter()
+            .flatten()
+            .find(|other| other.group == status.group && other.term == status.term && other.role == Role::Leader);
         let Some(leader) = leader else {
-            return Err(format!(
-                "group {} has no leader of term {}",
-                status.group, status.term
-            ));
+            return Err(format!("group {} has no leader of term {}", status.group, status.term));
         };
         if status.applied != leader.last_log_index {
             return Err(format!("group {} has not applied everything", status.group));
@@ -517,9 +482,7 @@ fn same_digests(running: &[RunningNode], shard: ShardId) -> Result<Vec<(u64, [u8
         .map(|replica| replica.read(|ledger, applied, _| (applied, ledger.digest())))
         .collect();
     if digests.is_empty() || digests.iter().any(|(applied, _)| *applied != digests[0].0) {
-        return Err(format!(
-            "replicas of shard {shard} are at different indexes"
-        ));
+        return Err(format!("replicas of shard {shard} are at different indexes"));
     }
     Ok(digests)
 }
@@ -544,10 +507,7 @@ fn settled_view(
     let is_behind = first.replicas.catalogue.read(|catalogue, _, _| {
         let deleted = |event: &EventState| catalogue.is_deleted(event.plan.event);
         let missing = !catalogue.missing_installs(shard, 1).is_empty();
-        missing
-            || ledger.read(|ledger, _, _| {
-                ledger.version() < catalogue.version() || ledger.events().any(deleted)
-            })
+        missing || ledger.read(|ledger, _, _| ledger.version() < catalogue.version() || ledger.events().any(deleted))
     });
     if is_behind {
         return Err(format!("shard {shard} is behind the catalogue"));
@@ -558,44 +518,34 @@ fn settled_view(
             .catalogue
             .read(|catalogue, _, _| catalogue.event(event).cloned())
     };
-    let mut view =
-        ledger.read(|ledger, applied, _| verification_view::view(ledger, applied, &names));
+    let mut view = ledger.read(|ledger, applied, _| verification_view::view(ledger, applied, &names));
     // An event that was created to be deleted remains if its client got no final answer in time.
     view.sections.retain(|section| {
         let id = section.event_id.to_string();
-        [&event.event_id, &event.other_id, &event.small_id].contains(&&id)
-            || event.published.contains(&id)
+        [&event.event_id, &event.other_id, &event.small_id].contains(&&id) || event.published.contains(&id)
     });
     if view.owed > 0 {
         return Err(format!("shard {shard} still owes messages or payments"));
     }
     let returns_later = |leg: &nothing_is_left_over::Leftover| leg.state == LegState::Releasing;
-    if ledger
-        .read(|ledger, _, _| nothing_is_left_over::unsold(ledger).any(|leg| returns_later(&leg)))
-    {
+    if ledger.read(|ledger, _, _| nothing_is_left_over::unsold(ledger).any(|leg| returns_later(&leg))) {
         return Err(format!("seats of shard {shard} return a little later"));
     }
-    if let Some(order) =
-        ledger.read(|ledger, _, _| ledger.open_suspensions().next().map(|(order, _)| order))
-    {
+    if let Some(order) = ledger.read(|ledger, _, _| ledger.open_suspensions().next().map(|(order, _)| order)) {
         return Err(format!("the payment of {order} is suspended"));
     }
     if ledger.read(|ledger, _, _| ledger.paused_refunds_count() > 0) {
         return Err(REFUND_PAUSES.to_owned());
     }
     if ledger.read(|ledger, _, _| !ledger.orders_of_cancelled_events(1).is_empty()) {
-        return Err(format!(
-            "shard {shard} has not ended the orders of a cancelled event"
-        ));
+        return Err(format!("shard {shard} has not ended the orders of a cancelled event"));
     }
     let is_mail_due = |order: &&Order| matches!(order.mail, OrderMail::Due(_));
     if ledger.read(|ledger, _, _| ledger.orders().iter().any(is_mail_due)) {
         return Err(format!("shard {shard} has to send mails"));
     }
     if ledger.read(|ledger, _, _| phases::has_unfinished_ballot(ledger)) {
-        return Err(format!(
-            "shard {shard} has to draw a ballot or mail its results"
-        ));
+        return Err(format!("shard {shard} has to draw a ballot or mail its results"));
     }
     let settled: &[&str] = match world.scenario.cross_shard_orders {
         0 => &["paid", "held", "refunded"],
@@ -621,10 +571,7 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
     }
     // The first one is a core node.
     let members = world.nodes_with_disks();
-    let running: Vec<RunningNode> = members
-        .iter()
-        .filter_map(|node| world.running_node(*node))
-        .collect();
+    let running: Vec<RunningNode> = members.iter().filter_map(|node| world.running_node(*node)).collect();
     let first = running
         .first()
         .filter(|_| running.len() == members.len())
@@ -643,10 +590,7 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
         carried_losses: BTreeMap::new(),
         credit: Default::default(),
         journal: BTreeMap::new(),
-        capacity: event.capacity
-            + event.other_capacity
-            + event.small_capacity
-            + event.published.capacity(),
+        capacity: event.capacity + event.other_capacity + event.small_capacity + event.published.capacity(),
         declined: BTreeSet::new(),
         may_be_cancelled: BTreeSet::new(),
         final_states: Vec::new(),
@@ -681,9 +625,7 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
             let ids = declined.map(|order| catalogue::text::id(order.id.0));
             evidence.declined.extend(ids);
             evidence.add_money(ledger);
-            evidence.add_areas(ledger, |it| {
-                event.published.contains(&catalogue::text::id(it.0))
-            });
+            evidence.add_areas(ledger, |it| event.published.contains(&catalogue::text::id(it.0)));
             evidence.add_cancelled_events(ledger);
         });
         evidence.shards.insert(shard.0, view);
@@ -698,12 +640,7 @@ fn audit_log(running: &RunningNode) -> Vec<Line> {
         let records = catalogue.audit_log().records();
         let line = records.map(|record| {
             let entry = &record.entry;
-            (
-                record.number,
-                record.at.0,
-                entry.request.clone(),
-                entry.action.clone(),
-            )
+            (record.number, record.at.0, entry.request.clone(), entry.action.clone())
         });
         line.collect()
     })

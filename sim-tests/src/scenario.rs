@@ -690,11 +690,7 @@ impl Scenario {
     /// From a stream of its own: runs without backups do not change.
     fn backups(seed: u64) -> u64 {
         let random = Stream::new(seed, "backups");
-        if random.percent(40) {
-            random.between(1, 12)
-        } else {
-            0
-        }
+        if random.percent(40) { random.between(1, 12) } else { 0 }
     }
 
     /// From a stream of its own.
@@ -735,41 +731,25 @@ impl Scenario {
     /// From a stream of its own.
     fn operator_actions(seed: u64) -> u64 {
         let random = Stream::new(seed, "clerk");
-        if random.percent(50) {
-            random.between(1, 10)
-        } else {
-            0
-        }
+        if random.percent(50) { random.between(1, 10) } else { 0 }
     }
 
     /// From a stream of its own.
     fn waiting_payments(seed: u64, name: &str) -> u64 {
         let random = Stream::new(seed, name);
-        if random.percent(60) {
-            random.between(5, 40)
-        } else {
-            0
-        }
+        if random.percent(60) { random.between(5, 40) } else { 0 }
     }
 
     /// From a stream of its own.
     fn sign_ins(seed: u64) -> u64 {
         let random = Stream::new(seed, "sign-ins");
-        if random.percent(50) {
-            random.between(1, 5)
-        } else {
-            0
-        }
+        if random.percent(50) { random.between(1, 5) } else { 0 }
     }
 
     /// From a stream of its own.
     fn refused_addresses(seed: u64) -> u64 {
         let random = Stream::new(seed, "refused addresses");
-        if random.percent(12) {
-            random.between(15, 35)
-        } else {
-            0
-        }
+        if random.percent(12) { random.between(15, 35) } else { 0 }
     }
 
     /// The settings of a run in which every order spans several shards and is hit by a crash.
@@ -788,10 +768,7 @@ impl Scenario {
             (Kind::LoseForwarded, lose_forwarded),
             (Kind::RepeatForwarded, late.percent(50)),
         ];
-        let combined = combined
-            .into_iter()
-            .filter(|(_, on)| *on)
-            .map(|(kind, _)| kind);
+        let combined = combined.into_iter().filter(|(_, on)| *on).map(|(kind, _)| kind);
         Self {
             seed,
             entropy: seed,

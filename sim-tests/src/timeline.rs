@@ -33,29 +33,19 @@ fn timeline(order: OrderId, record: &RunRecord) -> Vec<String> {
     let about = |op: &&Op| op.path.contains(&id) || op.reply.contains(&id);
     let sent = record.ops.iter().filter(about);
     let mut lines: Vec<_> = sent.map(|op| (op.returned, request(op))).collect();
-    lines.extend(
-        record
-            .entries
-            .iter()
-            .flat_map(|entry| lines_of(order, entry)),
-    );
+    lines.extend(record.entries.iter().flat_map(|entry| lines_of(order, entry)));
     lines.sort();
     let skipped = lines.len().saturating_sub(LINES_MAX);
     let kept = lines.into_iter().skip(skipped);
-    std::iter::once(format!(
-        "timeline of {id} ({skipped} earlier lines omitted)"
-    ))
-    .chain(kept.map(|(at, line)| format!("  {:>10.3} {line}", at.as_secs_f64())))
-    .collect()
+    std::iter::once(format!("timeline of {id} ({skipped} earlier lines omitted)"))
+        .chain(kept.map(|(at, line)| format!("  {:>10.3} {line}", at.as_secs_f64())))
+        .collect()
 }
 
 fn request(op: &Op) -> String {
     let sent = op.invoked.as_secs_f64();
     let code = op.reply.code();
-    format!(
-        "{} {} {} (asked at {sent:.3}): {code}",
-        op.who, op.method, op.path
-    )
+    format!("{} {} {} (asked at {sent:.3}): {code}", op.who, op.method, op.path)
 }
 
 /// The commands of an entry that name the order, and the changes they caused.

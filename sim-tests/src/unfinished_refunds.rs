@@ -21,10 +21,7 @@ pub fn commands(ledger: &Ledger) -> Vec<Command> {
         .open_suspensions()
         .filter(|(_, it)| it.cause == SuspensionCause::BankDebit);
     let releases = debits.map(|(order, suspension)| release(order, suspension));
-    releases
-        .chain(paused.map(refund_again))
-        .chain(payouts)
-        .collect()
+    releases.chain(paused.map(refund_again)).chain(payouts).collect()
 }
 
 fn release(order: OrderId, suspension: &Suspension) -> Command {

@@ -120,10 +120,7 @@ impl RunningNode {
     /// Runs `task` inside the node's process and waits for its result; `None` if the process dies or takes too
     /// long. Everything that opens connections has to run inside the process: madsim attributes connections that
     /// are opened outside to a machine without a network, and the node would keep them.
-    pub async fn run_inside<R: Send + 'static>(
-        &self,
-        task: impl Future<Output = R> + Send + 'static,
-    ) -> Option<R> {
+    pub async fn run_inside<R: Send + 'static>(&self, task: impl Future<Output = R> + Send + 'static) -> Option<R> {
         let (done, result) = oneshot::channel();
         let task = async move {
             // The caller may have given up.
@@ -177,11 +174,7 @@ pub struct World {
 
 impl World {
     /// Starts all nodes. The cluster is not initialized yet.
-    pub fn new(
-        scenario: Scenario,
-        injector: Arc<CrashInjector>,
-        history: Arc<History>,
-    ) -> Arc<Self> {
+    pub fn new(scenario: Scenario, injector: Arc<CrashInjector>, history: Arc<History>) -> Arc<Self> {
         let scenario = Arc::new(scenario);
         let fault_counts = Arc::new(FaultCounts::default());
         let (accounts, start_providers) = providers::create(&scenario, &fault_counts);
@@ -250,11 +243,7 @@ impl World {
         for front in &world.fronts {
             world.connectivity.connect(front.node, front.handle.id());
         }
-        tokio::spawn(move_crashes::run(
-            Arc::downgrade(&world),
-            history.clone(),
-            move_steps,
-        ));
+        tokio::spawn(move_crashes::run(Arc::downgrade(&world), history.clone(), move_steps));
         let supervisor = Supervisor::new(&world, history);
         tokio::spawn(supervisor.clone().listen(reported));
         tokio::spawn(supervisor.run_replacements(queue));
@@ -267,11 +256,7 @@ impl World {
     }
 
     fn count_clocks(&self) {
-        let off = self
-            .scenario
-            .skew_ms
-            .iter()
-            .filter(|skew| skew.unsigned_abs() > 1_000);
+        let off = self.scenario.skew_ms.iter().filter(|skew| skew.unsigned_abs() > 1_000);
         self.fault_counts
             .count_many("24 a clock is off by seconds", off.count() as u64);
         let drifting = self.scenario.drift_ppm.iter().filter(|ppm| **ppm != 0);
@@ -288,9 +273,7 @@ impl World {
     }
 
     fn archivable_orders(&self) -> std::sync::MutexGuard<'_, BTreeSet<OrderId>> {
-        self.archivable_orders
-            .lock()
-            .expect("no holder of the lock panics")
+        self.archivable_orders.lock().expect("no holder of the lock panics")
     }
 
     /// Counts a fault that was injected.
@@ -345,10 +328,7 @@ impl World {
     /// The nodes with disks that are running, with their indexes.
     pub fn running_members(&self) -> Vec<(usize, Arc<Node>)> {
         let running = |node: usize| Some((node, self.running_node(node)?.node));
-        self.nodes_with_disks()
-            .into_iter()
-            .filter_map(running)
-            .collect()
+        self.nodes_with_disks().into_iter().filter_map(running).collect()
     }
 
     /// The leader of a group according to the running node with the highest term.
@@ -358,9 +338,7 @@ impl World {
             let status = status.filter(|status| status.group == group).next()?;
             Some((status.term, status.leader? as usize - 1))
         });
-        reported
-            .max_by_key(|(term, _)| *term)
-            .map(|(_, leader)| leader)
+        reported.max_by_key(|(term, _)| *term).map(|(_, leader)| leader)
     }
 
     /// Kills the process. With `power`, unsynced writes are lost or torn.
@@ -469,13 +447,7 @@ impl World {
     }
 
     /// Damages a file of a node that is down. Returns its path, or `None` if there is no such file.
-    pub fn corrupt(
-        &self,
-        node: usize,
-        corruption: Corruption,
-        file: FileKind,
-        position: u64,
-    ) -> Option<String> {
+    pub fn corrupt(&self, node: usize, corruption: Corruption, file: FileKind, position: u64) -> Option<String> {
         let (folder, ending) = folder(file);
         let disk = self.disk(node);
         let files = disk.paths().into_iter();
@@ -518,9 +490,7 @@ impl World {
         let (reply, _) = oneshot::channel();
         if let Some(running) = self.running_node(node) {
             // A node with a full queue has enough commands to propose.
-            let _ = running
-                .inbox
-                .try_send((request.expect("a well formed request"), reply));
+            let _ = running.inbox.try_send((request.expect("a well formed request"), reply));
         }
     }
 
@@ -547,18 +517,13 @@ impl World {
         }
         let sent = answers.len() as u64;
         let shed = |answer: &Result<Result<Answer, _>, _>| matches!(answer, Ok(Ok(answer)) if matches!(answer.status, 429 | 503));
-        let shed = join_all(answers)
-            .await
-            .iter()
-            .filter(|answer| shed(answer))
-            .count();
+        let shed = join_all(answers).await.iter().filter(|answer| shed(answer)).count();
         (sent, shed as u64)
     }
 
     /// Records the violation of a property that is checked during the run.
     pub fn report_violation(&self, property: &'static str, found: String) {
-        self.lock(&self.reported_violations)
-            .push(Violation { property, found });
+        self.lock(&self.reported_violations).push(Violation { property, found });
     }
 
     pub fn reported_violations(&self) -> Vec<Violation> {
@@ -641,10 +606,7 @@ impl Endpoint for World {
         let nothing = proto::encode_command(&nothing);
         let until = elapsed() + Duration::from_millis(for_ms);
         while elapsed() < until {
-            let Some(running) = self
-                .home_leader(order)
-                .and_then(|(at, _)| self.running_member(at))
-            else {
+            let Some(running) = self.home_leader(order).and_then(|(at, _)| self.running_member(at)) else {
                 return;
             };
             let request = Request::post(format!("{PROPOSE}/{}", order.home().0))

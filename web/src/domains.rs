@@ -34,12 +34,7 @@ impl HousePages {
         unknown_page: ApiClient,
     ) -> Self {
         let mut segments = api_segments.clone();
-        segments.extend(
-            paths
-                .at_all_domains
-                .iter()
-                .map(|path| first_segment(path).to_owned()),
-        );
+        segments.extend(paths.at_all_domains.iter().map(|path| first_segment(path).to_owned()));
         let mut excluded = paths.at_operator_domain;
         excluded.retain(|route| segments.contains(first_segment(route)));
         Self {
@@ -51,20 +46,12 @@ impl HousePages {
     }
 
     fn contains(&self, path: &str) -> bool {
-        self.segments.contains(first_segment(path))
-            && !self
-                .excluded
-                .iter()
-                .any(|route| is_at_or_below(path, route))
+        self.segments.contains(first_segment(path)) && !self.excluded.iter().any(|route| is_at_or_below(path, route))
     }
 }
 
 /// The middleware around all pages.
-pub(crate) async fn run(
-    State(pages): State<Arc<HousePages>>,
-    request: Request,
-    next: Next,
-) -> Response {
+pub(crate) async fn run(State(pages): State<Arc<HousePages>>, request: Request, next: Next) -> Response {
     if pages.state.domain(request.headers()).is_none() || pages.contains(request.uri().path()) {
         next.run(request).await
     } else {

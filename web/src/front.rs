@@ -57,10 +57,7 @@ impl FrontPages {
         let copy = Request::from_parts(parts.clone(), body);
         match self.state.try_forward(copy).await {
             Ok(response) => response,
-            Err(problem) => {
-                self.fail(parts, form, Failure::Refused(problem.code().into()))
-                    .await
-            }
+            Err(problem) => self.fail(parts, form, Failure::Refused(problem.code().into())).await,
         }
     }
 
@@ -93,15 +90,10 @@ impl FrontPages {
         let mut segments = request.uri().path().split('/').skip(1);
         let is_legal = |name| LegalPage::ALL.iter().any(|page| page.name() == name);
         match [(); 4].map(|()| segments.next()) {
-            [Some("embed"), Some("e"), Some(name), None] => {
-                text::parse_event(name).is_some() || self.has_view(name)
-            }
+            [Some("embed"), Some("e"), Some(name), None] => text::parse_event(name).is_some() || self.has_view(name),
             [Some(""), None, ..] => !self.lacks_house(request),
             [Some("language" | "resume"), None, ..]
-            | [
-                Some("assets" | "embed" | "embed.js" | "service-worker.js"),
-                ..,
-            ] => true,
+            | [Some("assets" | "embed" | "embed.js" | "service-worker.js"), ..] => true,
             // The answer is a redirect to the path without the slash.
             [Some("e"), Some(_), Some(""), None] => true,
             // A page reads the event's hall plan and pictures without the API.

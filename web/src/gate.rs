@@ -32,10 +32,7 @@ static FONTS: [(&str, &[u8]); 2] = [
 
 pub fn routes<S: Clone + Send + Sync + 'static>() -> Router<S> {
     Router::new()
-        .route(
-            "/gate",
-            get(async |known: HeaderMap| file("index.html", &known)),
-        )
+        .route("/gate", get(async |known: HeaderMap| file("index.html", &known)))
         .route(
             "/gate/{name}",
             get(async |Path(name): Path<String>, known: HeaderMap| file(&name, &known)),
@@ -60,9 +57,7 @@ fn file(name: &str, known: &HeaderMap) -> Response {
     // The page's service worker keeps a complete set of the files.
     let headers = page_headers(content_type, CONTENT_SECURITY_POLICY);
     let tag = format!("\"{}\"", text::hex(&Sha256::digest(content)[..8]));
-    let has_it = known
-        .get(header::IF_NONE_MATCH)
-        .is_some_and(|known| *known == *tag);
+    let has_it = known.get(header::IF_NONE_MATCH).is_some_and(|known| *known == *tag);
     if has_it {
         return (StatusCode::NOT_MODIFIED, [(header::ETAG, tag)]).into_response();
     }

@@ -3,10 +3,7 @@
 use http::{HeaderName, HeaderValue, header};
 
 /// `policy` is the `Content-Security-Policy`.
-pub fn page_headers(
-    content_type: &'static str,
-    policy: &'static str,
-) -> [(HeaderName, HeaderValue); 6] {
+pub fn page_headers(content_type: &'static str, policy: &'static str) -> [(HeaderName, HeaderValue); 6] {
     let headers = [
         (header::CONTENT_TYPE, content_type),
         (header::CONTENT_SECURITY_POLICY, policy),

@@ -19,8 +19,7 @@ use crate::shop::api_client::ApiClient;
 use crate::shop::visitor::session::SitePart;
 use crate::shop::visitor::{self, Failure};
 use crate::shop::{
-    Pages, Shop, ShopConfig, assets, compression, embed, hall_drawing, pages, payment_module,
-    poster, public_files,
+    Pages, Shop, ShopConfig, assets, compression, embed, hall_drawing, pages, payment_module, poster, public_files,
 };
 
 /// The public HTTP API, the shop's pages and those of `back_office`. Unknown paths of the API are answered with a problem document, all others
@@ -57,18 +56,11 @@ pub fn router(state: AppState, config: ShopConfig, back_office: Pages) -> Router
         }
     });
     let unknown = move |State(shop): State<Shop>, request: Request| async move {
-        if shop
-            .api_segments
-            .contains(first_segment(request.uri().path()))
-        {
+        if shop.api_segments.contains(first_segment(request.uri().path())) {
             return shop.api.forward(request).await;
         }
         match without_final_slash(&request) {
-            Some(location) => (
-                StatusCode::MOVED_PERMANENTLY,
-                [(header::LOCATION, location)],
-            )
-                .into_response(),
+            Some(location) => (StatusCode::MOVED_PERMANENTLY, [(header::LOCATION, location)]).into_response(),
             None => ApiClient::new(unknown_page).forward(request).await,
         }
     };
@@ -96,16 +88,10 @@ pub fn router(state: AppState, config: ShopConfig, back_office: Pages) -> Router
         .route(at_all_domains(embed::EVENTS), get(embed::events))
         .merge(crate::gate::routes())
         .layer(from_fn(compression::compress))
-        .layer(from_fn_with_state(
-            state.office_threads.clone(),
-            on_own_threads,
-        ))
+        .layer(from_fn_with_state(state.office_threads.clone(), on_own_threads))
         .route(at_all_domains(assets::ROUTE), get(assets::serve))
         .route(at_all_domains(assets::COLOUR_ROUTE), get(assets::colour))
-        .route(
-            at_all_domains("/service-worker.js"),
-            get(assets::service_worker),
-        )
+        .route(at_all_domains("/service-worker.js"), get(assets::service_worker))
         .fallback(unknown)
         .with_state(shop.clone());
     let of_houses = HousePages::new(state, paths, &shop.api_segments, unknown_at_house);
@@ -119,11 +105,7 @@ pub fn router(state: AppState, config: ShopConfig, back_office: Pages) -> Router
 }
 
 /// Middleware that keeps the pages of the back office, with their forms and compression, off the threads of buyers.
-async fn on_own_threads(
-    State(office): State<OfficeThreads>,
-    request: Request,
-    next: Next,
-) -> Response {
+async fn on_own_threads(State(office): State<OfficeThreads>, request: Request, next: Next) -> Response {
     match SitePart::of(request.uri().path()) {
         SitePart::Organizer => office.answer(request, next).await,
         SitePart::Shop => next.run(request).await,

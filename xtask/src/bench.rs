@@ -91,10 +91,7 @@ mod tests {
         };
         assert_eq!((scaled(0.5), scaled(1.04)), (Ok(()), Ok(())));
         let failure = scaled(1.06).expect_err("too many");
-        assert!(
-            failure.starts_with("more allocations per poll than"),
-            "{failure}"
-        );
+        assert!(failure.starts_with("more allocations per poll than"), "{failure}");
         assert!(compare(&recorded, &Value::Null).is_err());
     }
 }

@@ -38,7 +38,6 @@ pub fn run(args: &Args) -> Result<(), String> {
     empty_folder(&folder)?;
     let mut test = Command::new("python3");
     test.current_dir(root().join("sim-tests/hosts"));
-    test.args(["-B", "-m", "chart"])
-        .args([program, postgres, folder]);
+    test.args(["-B", "-m", "chart"]).args([program, postgres, folder]);
     check(test)
 }

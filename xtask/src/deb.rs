@@ -23,22 +23,13 @@ const FILES: [(&str, &str); 7] = [
         "deploy/systemd/usher-serve@.service",
         "usr/lib/systemd/system/usher-serve@.service",
     ),
-    (
-        "deploy/systemd/usher.service",
-        "usr/lib/systemd/system/usher.service",
-    ),
+    ("deploy/systemd/usher.service", "usr/lib/systemd/system/usher.service"),
     (
         "deploy/systemd/usher-export.service",
         "usr/lib/systemd/system/usher-export.service",
     ),
-    (
-        "deploy/prometheus/alerts.yml",
-        "usr/share/usher/prometheus/alerts.yml",
-    ),
-    (
-        "deploy/grafana/usher.json",
-        "usr/share/usher/grafana/usher.json",
-    ),
+    ("deploy/prometheus/alerts.yml", "usr/share/usher/prometheus/alerts.yml"),
+    ("deploy/grafana/usher.json", "usr/share/usher/grafana/usher.json"),
     ("CHANGELOG.md", "usr/share/doc/usher/CHANGELOG.md"),
     ("deploy/debian/copyright", "usr/share/doc/usher/copyright"),
 ];

@@ -32,26 +32,14 @@ mod tests {
         let allowed = rules["licenses"]["allow"].as_array().expect("a list");
         let allowed: Vec<_> = allowed.iter().filter_map(toml::Value::as_str).collect();
         let banned = rules["bans"]["deny"].as_array().expect("a list");
-        let banned: Vec<_> = banned
-            .iter()
-            .filter_map(|ban| ban["name"].as_str())
-            .collect();
+        let banned: Vec<_> = banned.iter().filter_map(|ban| ban["name"].as_str()).collect();
         assert!(!allowed.is_empty() && !banned.is_empty());
 
-        let metadata = [
-            "metadata",
-            "--format-version",
-            "1",
-            "--all-features",
-            "--locked",
-        ];
+        let metadata = ["metadata", "--format-version", "1", "--all-features", "--locked"];
         let metadata = said(&mut cargo(&metadata)).expect("cargo knows the dependencies");
         let metadata: Value = serde_json::from_str(&metadata).expect("JSON");
         let packages = metadata["packages"].as_array().expect("a list");
-        let foreign: Vec<_> = packages
-            .iter()
-            .filter(|it| !it["source"].is_null())
-            .collect();
+        let foreign: Vec<_> = packages.iter().filter(|it| !it["source"].is_null()).collect();
         assert!(foreign.len() > 100, "{}", foreign.len());
         for package in foreign {
             let name = package["name"].as_str().expect("a name");

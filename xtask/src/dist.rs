@@ -63,12 +63,6 @@ pub fn split_symbols(program: &Path, symbols: &Path) -> Result<(), String> {
     // A new file, because Cargo keeps a hard link to the old one.
     let stripped = program.with_extension("stripped");
     let mut strip = Command::new("objcopy");
-    check_quietly(
-        strip
-            .arg("--strip-all")
-            .arg(link)
-            .arg(program)
-            .arg(&stripped),
-    )?;
+    check_quietly(strip.arg("--strip-all").arg(link).arg(program).arg(&stripped))?;
     std::fs::rename(&stripped, program).map_err(|error| format!("{}: {error}", program.display()))
 }

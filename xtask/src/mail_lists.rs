@@ -37,9 +37,7 @@ pub fn run(args: &Args) -> Result<(), String> {
 
     let providers = read(&data.join("providers.txt"))?;
     if let Some(domain) = providers.iter().find(|it| covers(&disposable, it)) {
-        return Err(format!(
-            "{domain} is disposable: remove it from providers.txt"
-        ));
+        return Err(format!("{domain} is disposable: remove it from providers.txt"));
     }
     let mut blocked = disposable;
     blocked.extend(read(&swot.join("stoplist.txt"))?);

@@ -31,9 +31,7 @@ pub fn run(args: &Args) -> Result<(), String> {
         "--example=usher-on-test-disk",
     ]))?;
     let mut real = Command::new(target().join("release/examples/real"));
-    real.current_dir(root())
-        .arg("--dir")
-        .arg(target().join("real"));
+    real.current_dir(root()).arg("--dir").arg(target().join("real"));
     let numbers = [
         ("--kills", args.kills),
         ("--power-cuts", args.power_cuts),

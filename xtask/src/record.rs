@@ -75,15 +75,7 @@ pub fn previous_release() -> Result<String, String> {
 
 /// `0.2` for a commit with version 0.2.0.
 fn version(commit: &str) -> Option<String> {
-    let manifest = git_output(&[
-        "grep",
-        "-h",
-        "--max-count=1",
-        "^version = ",
-        commit,
-        "--",
-        "Cargo.toml",
-    ])?;
+    let manifest = git_output(&["grep", "-h", "--max-count=1", "^version = ", commit, "--", "Cargo.toml"])?;
     let version = manifest.split('"').nth(1)?;
     let (release, _) = version.rsplit_once('.')?;
     Some(release.to_owned())

@@ -21,8 +21,7 @@ pub fn program(revision: &str) -> Result<PathBuf, String> {
     // build needs a new checkout.
     let source = place.join("source");
     if source.exists() {
-        std::fs::remove_dir_all(&source)
-            .map_err(|error| format!("{}: {error}", source.display()))?;
+        std::fs::remove_dir_all(&source).map_err(|error| format!("{}: {error}", source.display()))?;
     }
     let mut worktree = git(&["worktree", "add", "--force", "--detach"]);
     worktree.arg(&source).arg(&commit);
@@ -31,8 +30,7 @@ pub fn program(revision: &str) -> Result<PathBuf, String> {
     let mut build = cargo(&BUILD);
     build.current_dir(&source).env("CARGO_TARGET_DIR", &built);
     check(build)?;
-    std::fs::rename(built.join("release/usher"), &kept)
-        .map_err(|error| format!("{}: {error}", kept.display()))?;
+    std::fs::rename(built.join("release/usher"), &kept).map_err(|error| format!("{}: {error}", kept.display()))?;
     Ok(kept)
 }
 

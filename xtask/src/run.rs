@@ -85,16 +85,11 @@ pub fn follow(cargo: &mut Command, mut each: impl FnMut(&str)) -> Result<ExitSta
 /// Its standard error, if it fails.
 pub fn said(command: &mut Command) -> Result<String, String> {
     let program = command.get_program().to_string_lossy().into_owned();
-    let done = command
-        .output()
-        .map_err(|error| format!("{program}: {error}"))?;
+    let done = command.output().map_err(|error| format!("{program}: {error}"))?;
     if done.status.success() {
         Ok(String::from_utf8_lossy(&done.stdout).into_owned())
     } else {
-        Err(format!(
-            "{program}: {}",
-            String::from_utf8_lossy(&done.stderr)
-        ))
+        Err(format!("{program}: {}", String::from_utf8_lossy(&done.stderr)))
     }
 }
 
@@ -107,9 +102,7 @@ pub fn check_quietly(command: &mut Command) -> Result<(), String> {
 }
 
 fn words(command: &Command) -> String {
-    let args = command
-        .get_args()
-        .map(|word| word.to_string_lossy().into_owned());
+    let args = command.get_args().map(|word| word.to_string_lossy().into_owned());
     std::iter::once(command.get_program().to_string_lossy().into_owned())
         .chain(args)
         .collect::<Vec<_>>()

@@ -59,8 +59,6 @@ pub fn shared_cargo(words: &[&str], packages: Packages<'_>) -> Command {
 pub fn require_clippy() -> Result<(), String> {
     match said(Command::new(CLIPPY).arg("--version")) {
         Ok(_) => Ok(()),
-        Err(error) => Err(format!(
-            "the lints need clippy (rustup component add clippy): {error}"
-        )),
+        Err(error) => Err(format!("the lints need clippy (rustup component add clippy): {error}")),
     }
 }

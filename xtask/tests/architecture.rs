@@ -16,24 +16,14 @@ fn read(path: &Path) -> String {
 /// The workspace's members, in the order of the root Cargo.toml.
 fn members() -> Vec<String> {
     let manifest = read(&root().join("Cargo.toml"));
-    let list = manifest
-        .split("members = [")
-        .nth(1)
-        .expect("the workspace has members");
+    let list = manifest.split("members = [").nth(1).expect("the workspace has members");
     let list = list.split(']').next().expect("the list ends");
-    list.split('"')
-        .skip(1)
-        .step_by(2)
-        .map(str::to_owned)
-        .collect()
+    list.split('"').skip(1).step_by(2).map(str::to_owned).collect()
 }
 
 /// The name by which other crates import a member; `None` if none can.
 fn import_name(member: &str) -> Option<String> {
-    let (manifest, path) = (
-        read(&root().join("Cargo.toml")),
-        format!("path = \"{member}\""),
-    );
+    let (manifest, path) = (read(&root().join("Cargo.toml")), format!("path = \"{member}\""));
     let line = manifest.lines().find(|line| line.contains(&path))?;
     line.split(' ').next().map(str::to_owned)
 }
@@ -64,8 +54,7 @@ fn architecture_lists_the_crates_in_the_same_order() {
     let text = read(&root().join("ARCHITECTURE.md"));
     let rows = text.lines().filter_map(|line| line.strip_prefix("| `"));
     let names = rows.filter_map(|row| row.split_once("/` |").map(|(name, _)| name.to_owned()));
-    let listed =
-        names.filter(|name| !name.contains('`') && root().join(name).join("Cargo.toml").exists());
+    let listed = names.filter(|name| !name.contains('`') && root().join(name).join("Cargo.toml").exists());
     assert_eq!(listed.collect::<Vec<_>>(), members());
 }
 
@@ -83,12 +72,7 @@ fn documents_name_only_files_that_exist() {
             }
         }
     }
-    let top = [
-        "README.md",
-        "ARCHITECTURE.md",
-        "CONTRIBUTING.md",
-        "SECURITY.md",
-    ];
+    let top = ["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "SECURITY.md"];
     let top = top.map(|name| root().join(name));
     let members = members();
     let mut missing = Vec::new();
@@ -172,12 +156,7 @@ fn a_cycle_between_folders_is_found_although_their_files_have_none() {
     let ticket = "impl Context { pub fn ticket(&self) {} }";
     let with = |text| {
         let pay = ("orders/pay", "use crate::events::find::event;");
-        cycles_of(&[
-            pay,
-            ("orders/show", ticket),
-            ("events/find", ""),
-            ("events/sale", text),
-        ])
+        cycles_of(&[pay, ("orders/show", ticket), ("events/find", ""), ("events/sale", text)])
     };
     assert_eq!(with("use super::find;"), 0);
     assert_eq!(with("use crate::orders::show::order;"), 1);
@@ -234,11 +213,7 @@ impl Modules {
             };
             for entry in entries {
                 let path = entry.expect("a readable folder").path();
-                let name = path
-                    .file_stem()
-                    .expect("a name")
-                    .to_string_lossy()
-                    .into_owned();
+                let name = path.file_stem().expect("a name").to_string_lossy().into_owned();
                 let mut module = at.clone();
                 if path.is_dir() {
                     module.push(name);
@@ -249,11 +224,7 @@ impl Modules {
                         module.push(name);
                     }
                     let has_folder = is_folder || path.with_extension("").is_dir();
-                    let folder = if has_folder {
-                        module.clone()
-                    } else {
-                        at.clone()
-                    };
+                    let folder = if has_folder { module.clone() } else { at.clone() };
                     files.insert(module.clone(), Module::parse(&read(&path), &module, folder));
                 }
             }
@@ -267,9 +238,7 @@ impl Modules {
             .rev()
             .find(|end| self.files.contains_key(&path[..*end]))?;
         let (module, rest) = path.split_at(length);
-        let exported = rest
-            .first()
-            .and_then(|name| self.files[module].exports.get(name));
+        let exported = rest.first().and_then(|name| self.files[module].exports.get(name));
         match exported {
             Some(target) if depth < 8 => self.resolve(target, depth + 1),
             _ => Some(module.to_vec()),
@@ -303,9 +272,7 @@ impl Modules {
                 targets.filter(|target| !name.starts_with(target)).collect(),
             );
         }
-        let pairs = edges
-            .iter()
-            .flat_map(|(from, to)| to.iter().map(move |to| (from, to)));
+        let pairs = edges.iter().flat_map(|(from, to)| to.iter().map(move |to| (from, to)));
         let closing = pairs.filter(|(from, to)| {
             self.files[*from].folder != self.files[*to].folder && reached(&edges, to).contains(from)
         });
@@ -341,11 +308,7 @@ impl Module {
                     .split("::")
                     .next()
                     .is_some_and(|name| children.contains(name.trim()));
-                let path = if is_child {
-                    format!("self::{path}")
-                } else {
-                    path
-                };
+                let path = if is_child { format!("self::{path}") } else { path };
                 let Some(path) = absolute(&path, module) else {
                     continue;
                 };
@@ -363,33 +326,23 @@ impl Module {
             for (at, _) in code.match_indices(start) {
                 let path = code[at..].split(|c: char| !c.is_alphanumeric() && c != '_' && c != ':');
                 uses.extend(absolute(
-                    path.clone()
-                        .next()
-                        .unwrap_or_default()
-                        .trim_end_matches(':'),
+                    path.clone().next().unwrap_or_default().trim_end_matches(':'),
                     module,
                 ));
             }
         }
-        let is_context =
-            |it: &[&str]| it[0] == "impl" && ["Context", "SaleContext"].contains(&it[1]);
+        let is_context = |it: &[&str]| it[0] == "impl" && ["Context", "SaleContext"].contains(&it[1]);
         let extends_context = words.windows(2).any(is_context);
-        let methods = words
-            .windows(2)
-            .filter(|it| extends_context && it[0] == "fn");
+        let methods = words.windows(2).filter(|it| extends_context && it[0] == "fn");
         let compact = code.replace(' ', "");
-        let receivers = ["context.", "self."]
-            .into_iter()
-            .take(1 + usize::from(extends_context));
+        let receivers = ["context.", "self."].into_iter().take(1 + usize::from(extends_context));
         let calls = receivers.flat_map(|receiver| compact.split(receiver).skip(1));
         Self {
             folder,
             exports,
             uses,
             methods: methods.map(|it| it[1].to_owned()).collect(),
-            calls: calls
-                .filter_map(|it| Some(it.split_once('(')?.0.to_owned()))
-                .collect(),
+            calls: calls.filter_map(|it| Some(it.split_once('(')?.0.to_owned())).collect(),
         }
     }
 }
@@ -397,13 +350,7 @@ impl Module {
 /// The paths of a use tree: `a::{b, c::d}` has `a::b` and `a::c::d`.
 fn leaves(tree: &str) -> Vec<String> {
     let Some((start, group)) = tree.split_once('{') else {
-        return vec![
-            tree.split(" as ")
-                .next()
-                .unwrap_or_default()
-                .trim()
-                .to_owned(),
-        ];
+        return vec![tree.split(" as ").next().unwrap_or_default().trim().to_owned()];
     };
     let group = group.rsplit_once('}').map_or(group, |(group, _)| group);
     let (mut depth, mut parts) = (0, vec![String::new()]);
@@ -435,10 +382,6 @@ fn absolute(path: &str, module: &[String]) -> Option<Vec<String>> {
             base.pop();
         }
     }
-    base.extend(
-        names
-            .filter(|name| *name != "self" && *name != "*")
-            .map(str::to_owned),
-    );
+    base.extend(names.filter(|name| *name != "self" && *name != "*").map(str::to_owned));
     Some(base)
 }

@@ -32,8 +32,7 @@ fn listed<'a>(sources: &'a Sources, heading: &str) -> BTreeSet<&'a str> {
     let section = sections.find(|it| it.starts_with(heading));
     let lines = section.expect("lib.rs has the heading").lines();
     let rows = lines.filter(|line| line.starts_with("//! |"));
-    rows.flat_map(|row| row.split('`').skip(1).step_by(2))
-        .collect()
+    rows.flat_map(|row| row.split('`').skip(1).step_by(2)).collect()
 }
 
 /// The folder of a path as [`listed`] names it, or the file if it is in none.
@@ -49,8 +48,7 @@ pub fn tokens(text: &str) -> Vec<&str> {
         code.split('"').step_by(2)
     });
     let pieces = code.flat_map(|code| code.split_inclusive(move |c| !is_word(c)));
-    let pieces = pieces
-        .flat_map(|it| <[_; 2]>::from(it.split_at(it.trim_end_matches(|c| !is_word(c)).len())));
+    let pieces = pieces.flat_map(|it| <[_; 2]>::from(it.split_at(it.trim_end_matches(|c| !is_word(c)).len())));
     pieces.filter(|it| !it.trim().is_empty()).collect()
 }
 
@@ -60,10 +58,8 @@ fn functions<'a>(path: &str, text: &'a str, types: &BTreeSet<&str>) -> Vec<&'a s
     // Only items at the top level end in the first column.
     for item in text.split("\n}\n").map(tokens) {
         let mut header = item.iter().skip_while(|it| **it != "impl" && **it != "fn");
-        let is_of_own_type = header.next() == Some(&"impl")
-            && header
-                .take_while(|it| **it != "{")
-                .any(|it| types.contains(it));
+        let is_of_own_type =
+            header.next() == Some(&"impl") && header.take_while(|it| **it != "{").any(|it| types.contains(it));
         for signature in item.split(|it| ["{", "}"].contains(it)) {
             if let Some(at) = signature.iter().position(|it| *it == "fn")
                 && signature[..at].contains(&"pub")
@@ -87,9 +83,7 @@ fn tables<'a>(sources: &'a Sources, features: &BTreeSet<&str>) -> Vec<&'a str> {
         let mut paths = statement.windows(4);
         paths.any(|it| it[0] == "crate" && features.contains(&*format!("{}/", it[3])))
     };
-    let imports = imports
-        .split(|it| *it == ";")
-        .filter(|it| is_from_feature(it));
+    let imports = imports.split(|it| *it == ";").filter(|it| is_from_feature(it));
     let types: Vec<_> = imports
         .flatten()
         .filter(|it| it.starts_with(char::is_uppercase))
@@ -102,16 +96,9 @@ fn tables<'a>(sources: &'a Sources, features: &BTreeSet<&str>) -> Vec<&'a str> {
 /// One line for each use of a side feature by the core.
 fn violations(sources: &Sources) -> Vec<String> {
     let (features, wiring) = (listed(sources, "Side features"), listed(sources, "Wiring"));
-    let (of_features, others): (Vec<_>, Vec<_>) = sources
-        .iter()
-        .partition(|(path, _)| features.contains(top(path)));
-    let words: Vec<&str> = of_features
-        .iter()
-        .flat_map(|(_, text)| tokens(text))
-        .collect();
-    let definitions = words
-        .windows(2)
-        .filter(|it| ["struct", "enum"].contains(&it[0]));
+    let (of_features, others): (Vec<_>, Vec<_>) = sources.iter().partition(|(path, _)| features.contains(top(path)));
+    let words: Vec<&str> = of_features.iter().flat_map(|(_, text)| tokens(text)).collect();
+    let definitions = words.windows(2).filter(|it| ["struct", "enum"].contains(&it[0]));
     let types = definitions.map(|it| it[1]).collect();
     let functions: BTreeSet<&str> = of_features
         .iter()
@@ -119,16 +106,12 @@ fn violations(sources: &Sources) -> Vec<String> {
         .collect();
     let tables = tables(sources, &features);
     let mut found = Vec::new();
-    for (path, text) in others
-        .into_iter()
-        .filter(|(path, _)| !wiring.contains(top(path)))
-    {
+    for (path, text) in others.into_iter().filter(|(path, _)| !wiring.contains(top(path))) {
         for window in tokens(text).windows(3) {
             let (before, name, after) = (window[0], window[1], window[2]);
             // A call, or a path such as `Ledger::name`.
-            let is_called = after == "(" && before != "fn"
-                || before == ":" && after != ":"
-                || (before, after) == (".", ":");
+            let is_called =
+                after == "(" && before != "fn" || before == ":" && after != ":" || (before, after) == (".", ":");
             if is_called && functions.contains(name) || tables.contains(&name) {
                 found.push(format!("{path}: {name}"));
             }
@@ -171,9 +154,7 @@ fn calls_and_field_accesses_are_found_without_an_import() {
     let mut sources = sources();
     sources.insert("orders/planted.rs".to_owned(), planted.to_owned());
     let found = violations(&sources);
-    let names = found
-        .iter()
-        .filter_map(|it| it.strip_prefix("orders/planted.rs: "));
+    let names = found.iter().filter_map(|it| it.strip_prefix("orders/planted.rs: "));
     assert_eq!(
         names.collect::<Vec<_>>().join(" "),
         "schedule_mail issue_invoice needs_voucher balances earlier_terms"

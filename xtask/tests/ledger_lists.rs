@@ -19,8 +19,8 @@ fn a_list_with_a_deadline_has_a_rewind() {
         let definition = all.windows(2).position(|it| it == ["struct", *entry]);
         let body = definition.and_then(|at| all[at..].split(|it| ["}", ";"].contains(it)).next());
         let mut fields = body.unwrap_or_default().split(|it| *it == ",");
-        let has_deadline = *entry == "Timestamp"
-            || fields.any(|field| field.contains(&"Timestamp") && !field.contains(&"at"));
+        let has_deadline =
+            *entry == "Timestamp" || fields.any(|field| field.contains(&"Timestamp") && !field.contains(&"at"));
         assert!(
             !has_deadline || !rest.windows(3).any(|it| it == ["rewind", ":", "None"]),
             "`{table}` needs `rewind`; a date that people chose stays with `Some(|_, _| {{}})`"

@@ -102,18 +102,14 @@ fn every_file_with_integration_tests_is_part_of_a_program() {
         let programs = manifest["test"].as_array().expect("a list").iter();
         let main_file = |program: &Value| match program.get("path").and_then(Value::as_str) {
             Some(path) => folder.join(path),
-            None => folder.join(format!(
-                "tests/{}.rs",
-                program["name"].as_str().expect("a name")
-            )),
+            None => folder.join(format!("tests/{}.rs", program["name"].as_str().expect("a name"))),
         };
         let mains: Vec<_> = programs.map(main_file).collect();
         let declarations: String = mains.iter().map(|main| read(main)).collect();
         for path in entries(&folder.join("tests")).filter(|path| has_tests(path)) {
             let name = path.file_stem().expect("a name").to_string_lossy();
             assert!(
-                mains.iter().any(|main| main.starts_with(&path))
-                    || declarations.contains(&format!("mod {name};")),
+                mains.iter().any(|main| main.starts_with(&path)) || declarations.contains(&format!("mod {name};")),
                 "{} never runs: add `mod {name};` to `tests/main.rs`",
                 path.display()
             );
@@ -124,26 +120,13 @@ fn every_file_with_integration_tests_is_part_of_a_program() {
 /// Each dependency of the selected `packages` with its features, in lines such as `ring v0.17.14|alloc,std`.
 fn features(packages: &str, compiler_wrapper: &Path) -> BTreeSet<String> {
     let mut tree = Command::new(env!("CARGO"));
-    tree.args([
-        "tree",
-        "--locked",
-        "--prefix=none",
-        "--format={p}|{f}",
-        packages,
-    ])
-    .env("RUSTC_WRAPPER", compiler_wrapper);
+    tree.args(["tree", "--locked", "--prefix=none", "--format={p}|{f}", packages])
+        .env("RUSTC_WRAPPER", compiler_wrapper);
     let tree = tree.current_dir(root()).output().expect("cargo starts");
-    assert!(
-        tree.status.success(),
-        "{}",
-        String::from_utf8_lossy(&tree.stderr)
-    );
+    assert!(tree.status.success(), "{}", String::from_utf8_lossy(&tree.stderr));
     let text = String::from_utf8(tree.stdout).expect("UTF-8");
     let lines = text.lines().map(|it| it.trim_end_matches(" (*)"));
-    lines
-        .filter(|it| !it.is_empty())
-        .map(str::to_owned)
-        .collect()
+    lines.filter(|it| !it.is_empty()).map(str::to_owned).collect()
 }
 
 /// Otherwise they would compile a dependency, and all crates that use it, a second time.
@@ -152,18 +135,13 @@ fn one_package_and_the_simulator_get_the_features_of_the_whole_workspace() {
     let all = features("--workspace", Path::new(""));
     let selected = features("--package=shared-features", Path::new(""));
     let missing: Vec<_> = all.difference(&selected).collect();
-    assert!(
-        missing.is_empty(),
-        "xtask/features/Cargo.toml lacks {missing:#?}"
-    );
+    assert!(missing.is_empty(), "xtask/features/Cargo.toml lacks {missing:#?}");
 
     let package = |line: &String| line.split('|').next().map(str::to_owned);
     let shared: BTreeSet<_> = all.iter().map(package).collect();
     let simulated = features("--workspace", &root().join("xtask/src/sim/rustc.sh"));
     assert!(!simulated.is_subset(&all), "madsim has more dependencies");
-    let other = simulated
-        .difference(&all)
-        .filter(|it| shared.contains(&package(it)));
+    let other = simulated.difference(&all).filter(|it| shared.contains(&package(it)));
     let other: Vec<_> = other.collect();
     assert!(
         other.is_empty(),
@@ -176,8 +154,7 @@ fn one_package_and_the_simulator_get_the_features_of_the_whole_workspace() {
 fn only_crates_that_use_tokio_have_simulated_parts() {
     fn names_madsim(path: &Path) -> bool {
         let is_condition = |line: &str| {
-            line.contains("madsim")
-                && (line.contains("#[cfg") || line.contains("#![cfg") || line.contains("cfg!("))
+            line.contains("madsim") && (line.contains("#[cfg") || line.contains("#![cfg") || line.contains("cfg!("))
         };
         if path.is_dir() {
             entries(path).any(|inner| names_madsim(&inner))
@@ -186,9 +163,7 @@ fn only_crates_that_use_tokio_have_simulated_parts() {
         }
     }
     for (folder, manifest) in members() {
-        let uses_tokio = manifest
-            .get("dependencies")
-            .is_some_and(|it| it.get("tokio").is_some());
+        let uses_tokio = manifest.get("dependencies").is_some_and(|it| it.get("tokio").is_some());
         assert!(
             uses_tokio || !names_madsim(&folder.join("src")),
             "`cfg(madsim)` is never set in {}",

@@ -120,11 +120,7 @@ fn resolve(page: &Path, target: String) -> Link {
             other => file.push(other),
         }
     }
-    Link {
-        target,
-        file,
-        anchor,
-    }
+    Link { target, file, anchor }
 }
 
 fn linked_files<'a>(pages: impl IntoIterator<Item = &'a PathBuf>) -> BTreeSet<PathBuf> {
@@ -139,9 +135,8 @@ fn relative_links_lead_to_existing_files_and_headings() {
     for page in files(root(), &["md"]) {
         for link in links(&page) {
             checked += 1;
-            let lacks_heading = |anchor: &String| {
-                has_extension(&link.file, "md") && !anchors(&read(&link.file)).contains(anchor)
-            };
+            let lacks_heading =
+                |anchor: &String| has_extension(&link.file, "md") && !anchors(&read(&link.file)).contains(anchor);
             let is_in_book = link.file.starts_with(&manual) && link.file.is_file();
             let problem = if !link.file.exists() {
                 "no such file"

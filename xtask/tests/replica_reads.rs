@@ -7,17 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// What may follow a read: it is propagated, returned, or matched.
-const HANDLED: [&str; 9] = [
-    "?",
-    ".map_err(",
-    "}",
-    ",",
-    ")",
-    "{",
-    "else",
-    "!= Ok(",
-    "== Ok(",
-];
+const HANDLED: [&str; 9] = ["?", ".map_err(", "}", ",", ")", "{", "else", "!= Ok(", "== Ok("];
 
 fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
     for entry in fs::read_dir(folder).expect("a folder") {
@@ -86,11 +76,7 @@ fn no_read_of_a_replica_drops_its_error() {
     for file in files {
         let (count, lines) = check(&fs::read_to_string(&file).expect("a text"));
         reads += count;
-        dropped.extend(
-            lines
-                .iter()
-                .map(|line| format!("{}:{line}", file.display())),
-        );
+        dropped.extend(lines.iter().map(|line| format!("{}:{line}", file.display())));
     }
     assert!(reads > 100, "only {reads} reads were found");
     assert!(dropped.is_empty(), "{}", dropped.join("\n"));

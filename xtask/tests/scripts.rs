@@ -30,14 +30,9 @@ fn scripts_have_no_slips() {
     // Its imports are searched from where it is.
     let config: PathBuf = packages.with_file_name("eslint.config.mjs");
     std::fs::write(&config, CONFIG).expect("written");
-    let project = Path::new(env!("CARGO_MANIFEST_DIR"))
-        .parent()
-        .expect("the workspace");
+    let project = Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the workspace");
     let mut lint = Command::new(packages.join(".bin/eslint"));
-    lint.current_dir(project)
-        .arg("--config")
-        .arg(&config)
-        .args(FOLDERS);
+    lint.current_dir(project).arg("--config").arg(&config).args(FOLDERS);
     let told = lint.output().expect("eslint runs");
     let text = String::from_utf8_lossy(&told.stdout);
     assert!(

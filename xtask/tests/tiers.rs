@@ -8,9 +8,7 @@ fn the_first_tier_names_only_tests_that_exist() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let settings = std::fs::read_to_string(root.join(".config/nextest.toml")).expect("it exists");
     let names = settings.split("test(=").skip(1);
-    let names: Vec<_> = names
-        .filter_map(|it| it.split(')').next()?.split_once("::"))
-        .collect();
+    let names: Vec<_> = names.filter_map(|it| it.split(')').next()?.split_once("::")).collect();
     assert!(!names.is_empty());
     for (module, test) in names {
         let files = [format!("{module}.rs"), format!("{module}/mod.rs")];

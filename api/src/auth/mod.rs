@@ -68,9 +68,7 @@ impl AppState {
     pub fn unless_signed_out(&self, caller: Caller) -> Result<Caller, Problem> {
         let is_over = match (caller.session, &self.front) {
             (None, _) => false,
-            (Some(session), Some(front)) if caller.role == Role::Buyer => {
-                front.cores.has_ended(session)
-            }
+            (Some(session), Some(front)) if caller.role == Role::Buyer => front.cores.has_ended(session),
             (Some(session), _) => self.core()?.is_session_over(session),
         };
         if is_over {
@@ -89,10 +87,7 @@ impl AppState {
     fn verify_key(&self, text: &str) -> Result<Caller, Problem> {
         let now = self.backend.now();
         check_key(self.core()?, text, now).map_err(|(kind, why)| {
-            self.metrics
-                .keys_refused
-                .get_or_create(&Kind { kind })
-                .inc();
+            self.metrics.keys_refused.get_or_create(&Kind { kind }).inc();
             if !self.wrong_keys.exceeds_limit(now) {
                 Problem::new(Code::UNAUTHENTICATED, why)
             } else {
@@ -110,10 +105,7 @@ fn check_key(context: &Context, text: &str, now: Timestamp) -> Result<Caller, In
         return Err(unknown);
     }
     if has_lost_its_member(context, &record) {
-        return Err((
-            "revoked",
-            "the member who set up this scanner no longer runs the doors",
-        ));
+        return Err(("revoked", "the member who set up this scanner no longer runs the doors"));
     }
     if has_lost_its_key(context, &record) {
         return Err((
@@ -166,6 +158,5 @@ pub(crate) fn chosen_house(headers: &HeaderMap) -> Result<ChosenHouse, Problem> 
     };
     let id = value.to_str().ok().and_then(text::parse_id);
     let invalid = || Problem::new(Code::HOUSE_UNKNOWN, "the header Usher-House is no id");
-    id.map(|id| ChosenHouse(Some(HouseId(id))))
-        .ok_or_else(invalid)
+    id.map(|id| ChosenHouse(Some(HouseId(id)))).ok_or_else(invalid)
 }

@@ -19,9 +19,7 @@ impl FromRequestParts<AppState> for Client {
     type Rejection = Infallible;
 
     async fn from_request_parts(parts: &mut Parts, state: &AppState) -> Result<Self, Infallible> {
-        Ok(Self(
-            state.clients.apparent(&parts.extensions, &parts.headers),
-        ))
+        Ok(Self(state.clients.apparent(&parts.extensions, &parts.headers)))
     }
 }
 

@@ -20,10 +20,7 @@ impl CodeRequests {
     /// The number that [`Self::count`] would return.
     pub(crate) fn next(&self, client: AddressBlock, now: Timestamp) -> u32 {
         let state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
-        let known = state
-            .1
-            .get(&client)
-            .filter(|_| state.0 == now.0 / WINDOW_MS);
+        let known = state.1.get(&client).filter(|_| state.0 == now.0 / WINDOW_MS);
         known.map_or(1, |count| count.saturating_add(1))
     }
 

@@ -35,11 +35,7 @@ pub(crate) fn last_reported(headers: &HeaderMap) -> Option<IpAddr> {
 /// The reported addresses, the nearest proxy's first. `None` for an entry that is not an address.
 fn reported(headers: &HeaderMap) -> impl Iterator<Item = Option<IpAddr>> {
     let is_plain = headers.contains_key(X_FORWARDED_FOR);
-    let name = if is_plain {
-        X_FORWARDED_FOR
-    } else {
-        header::FORWARDED
-    };
+    let name = if is_plain { X_FORWARDED_FOR } else { header::FORWARDED };
     let values = headers.get_all(name).into_iter().rev();
     // Each entry is decoded alone, so that a client's invalid bytes cannot void the entry that a proxy has appended.
     let entries = values.flat_map(|value| value.as_bytes().rsplit(|byte| *byte == b','));

@@ -33,8 +33,7 @@ pub struct Exceeded;
 
 impl From<Exceeded> for Problem {
     fn from(_: Exceeded) -> Self {
-        let detail =
-            "this address has too many connections, requests or event streams at the same time";
+        let detail = "this address has too many connections, requests or event streams at the same time";
         Self::new(Code::CLIENT_LIMIT_EXCEEDED, detail).retry_after_s(1)
     }
 }
@@ -74,10 +73,7 @@ impl Limit {
         let exceeded = &self.metrics.client_limit_exceeded;
         exceeded.get_or_create(&Kind { kind }).inc();
         let now = Instant::now();
-        if state
-            .logged
-            .is_some_and(|at| now.duration_since(at) < LOG_INTERVAL)
-        {
+        if state.logged.is_some_and(|at| now.duration_since(at) < LOG_INTERVAL) {
             return;
         }
         state.logged = Some(now);

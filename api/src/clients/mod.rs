@@ -38,12 +38,7 @@ pub struct Peer(pub IpAddr);
 
 /// The headers that identify a request and its client, for a request that is made on its behalf.
 pub fn identifying_headers(request: &HeaderMap) -> HeaderMap {
-    let names = [
-        "x-forwarded-for",
-        "forwarded",
-        "x-request-id",
-        "traceparent",
-    ];
+    let names = ["x-forwarded-for", "forwarded", "x-request-id", "traceparent"];
     let mut headers = HeaderMap::new();
     for name in names.map(HeaderName::from_static) {
         for value in request.get_all(&name) {
@@ -58,9 +53,7 @@ fn may_be_proxy(address: IpAddr) -> bool {
     let address = address.to_canonical();
     let is_internal = match address {
         // 100.64.0.0/10 (RFC 6598) is used within clouds and VPNs.
-        IpAddr::V4(it) => {
-            it.is_private() || it.is_link_local() || matches!(it.octets(), [100, 64..=127, ..])
-        }
+        IpAddr::V4(it) => it.is_private() || it.is_link_local() || matches!(it.octets(), [100, 64..=127, ..]),
         IpAddr::V6(it) => it.is_unique_local() || it.is_unicast_link_local(),
     };
     is_internal || address.is_loopback() || address.is_unspecified()
@@ -84,12 +77,7 @@ pub struct Clients {
 
 impl Clients {
     /// With `warns`, the first request for which a proxy names no client is logged. Developers connect without a proxy.
-    pub fn new(
-        limits: &ClientLimits,
-        rates: Arc<RequestRates>,
-        metrics: &Metrics,
-        warns: bool,
-    ) -> Self {
+    pub fn new(limits: &ClientLimits, rates: Arc<RequestRates>, metrics: &Metrics, warns: bool) -> Self {
         let limit = |kind, max| Arc::new(Limit::new(kind, max, metrics));
         let loopback = ["127.0.0.0/8", "::1"].map(|block| block.parse().expect("it is a block"));
         let listed = limits.trusted_proxies.clone();
@@ -114,9 +102,7 @@ impl Clients {
         if !self.are_listed || self.is_proxy(peer) {
             Ok(None)
         } else {
-            self.connections
-                .take(AddressBlock::of_client(peer))
-                .map(Some)
+            self.connections.take(AddressBlock::of_client(peer)).map(Some)
         }
     }
 
@@ -125,11 +111,7 @@ impl Clients {
     ///
     /// # Errors
     /// [`Exceeded`] if the client has too many running requests.
-    pub fn begin_request(
-        &self,
-        extensions: &Extensions,
-        headers: &HeaderMap,
-    ) -> Result<Option<Slot>, Exceeded> {
+    pub fn begin_request(&self, extensions: &Extensions, headers: &HeaderMap) -> Result<Option<Slot>, Exceeded> {
         match extensions.get() {
             Some(&Peer(peer)) if self.is_proxy(peer) => {
                 let client = self.client(extensions, headers);
@@ -144,11 +126,7 @@ impl Clients {
     ///
     /// # Errors
     /// [`Exceeded`] if the client has too many streams.
-    pub fn open_stream(
-        &self,
-        extensions: &Extensions,
-        headers: &HeaderMap,
-    ) -> Result<Option<Slot>, Exceeded> {
+    pub fn open_stream(&self, extensions: &Extensions, headers: &HeaderMap) -> Result<Option<Slot>, Exceeded> {
         let take = |client| self.streams.take(AddressBlock::of_client(client));
         self.client(extensions, headers).map(take).transpose()
     }

@@ -19,11 +19,7 @@ pub trait CoreNodes: Send + Sync + 'static {
     ///
     /// # Errors
     /// After `OUTCOME_UNKNOWN`, a core node may have acted.
-    fn forward(
-        &self,
-        request: Request,
-        client: Option<AddressBlock>,
-    ) -> BoxFuture<'_, Result<Response, Problem>>;
+    fn forward(&self, request: Request, client: Option<AddressBlock>) -> BoxFuture<'_, Result<Response, Problem>>;
 
     /// Whether a core node has reported that this session was ended. It reads only local memory.
     fn has_ended(&self, session: SessionId) -> bool;

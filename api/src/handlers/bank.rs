@@ -23,21 +23,12 @@ pub async fn bank_import(
     import::import(books, client, audit, query, file.read().await?).await
 }
 
-pub async fn bank_show(
-    state: &CoreState,
-    caller: Caller,
-    chosen: ChosenHouse,
-) -> Result<Response, Problem> {
+pub async fn bank_show(state: &CoreState, caller: Caller, chosen: ChosenHouse) -> Result<Response, Problem> {
     let overview = entries::show(state, caller, chosen).await?;
     Ok((download::PRIVATE, axum::Json(overview)).into_response())
 }
 
-pub async fn bank_file(
-    state: &CoreState,
-    caller: Caller,
-    chosen: ChosenHouse,
-    id: &str,
-) -> Result<Response, Problem> {
+pub async fn bank_file(state: &CoreState, caller: Caller, chosen: ChosenHouse, id: &str) -> Result<Response, Problem> {
     let (name, xml) = files::download(state, caller, chosen, id).await?;
     Ok(download::attachment("application/xml", &name, xml))
 }

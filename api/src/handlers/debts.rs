@@ -8,11 +8,7 @@ use base::identity::Caller;
 
 use crate::{CoreState, download};
 
-pub async fn list_debts(
-    state: &CoreState,
-    caller: Caller,
-    chosen: ChosenHouse,
-) -> Result<Response, Problem> {
+pub async fn list_debts(state: &CoreState, caller: Caller, chosen: ChosenHouse) -> Result<Response, Problem> {
     let list = debts::list(state, caller, chosen).await?;
     Ok((download::PRIVATE, axum::Json(list)).into_response())
 }

@@ -14,12 +14,8 @@ pub async fn show(
     id: &str,
     query: EventSettlementQuery,
 ) -> Result<Response, Problem> {
-    Ok(
-        match event_settlement::show(state, caller, id, query).await? {
-            Answer::View(view) => (download::PRIVATE, axum::Json(view)).into_response(),
-            Answer::File(file) => {
-                download::attachment(&file.content_type, &file.name, file.content)
-            }
-        },
-    )
+    Ok(match event_settlement::show(state, caller, id, query).await? {
+        Answer::View(view) => (download::PRIVATE, axum::Json(view)).into_response(),
+        Answer::File(file) => download::attachment(&file.content_type, &file.name, file.content),
+    })
 }

@@ -30,9 +30,6 @@ pub async fn event_create(
 
 /// Status 201, with the event's address in `Location`.
 fn created(answer: CreatedAnswer) -> Response {
-    let location = [(
-        header::LOCATION,
-        format!("/api/v1/events/{}", answer.event_id),
-    )];
+    let location = [(header::LOCATION, format!("/api/v1/events/{}", answer.event_id))];
     (StatusCode::CREATED, location, axum::Json(answer)).into_response()
 }

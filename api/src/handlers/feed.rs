@@ -60,18 +60,10 @@ struct Waiting {
 }
 
 impl Waiting {
-    fn new(
-        state: CoreState,
-        caller: &Caller,
-        request: &Parts,
-        reader: Reader,
-    ) -> Result<Self, Problem> {
+    fn new(state: CoreState, caller: &Caller, request: &Parts, reader: Reader) -> Result<Self, Problem> {
         let follower = state.app.feed_followers.add(caller)?;
         Ok(Self {
-            _counted: (
-                OpenStream::new(&state.app, state.tenant.house, request)?,
-                follower,
-            ),
+            _counted: (OpenStream::new(&state.app, state.tenant.house, request)?, follower),
             state,
             headers: request.headers.clone(),
             reader,

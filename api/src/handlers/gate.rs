@@ -2,9 +2,7 @@
 
 use after_sale::gate::attendees::{self, AttendeeList};
 use after_sale::gate::{list, scans, search};
-use api_types::gate::{
-    AttendeesQuery, DoorQuery, FoundTickets, ImportAnswer, ScansAnswer, ScansRequest, SearchQuery,
-};
+use api_types::gate::{AttendeesQuery, DoorQuery, FoundTickets, ImportAnswer, ScansAnswer, ScansRequest, SearchQuery};
 use api_types::imports::ImportQuery;
 use api_types::problem::Problem;
 use axum::response::{IntoResponse, Response};
@@ -33,19 +31,11 @@ pub async fn attendees(
     })
 }
 
-pub async fn gate_scans(
-    state: &CoreState,
-    caller: Caller,
-    request: ScansRequest,
-) -> Result<ScansAnswer, Problem> {
+pub async fn gate_scans(state: &CoreState, caller: Caller, request: ScansRequest) -> Result<ScansAnswer, Problem> {
     scans::record(state, &state.app.ticket_lists, caller, request).await
 }
 
-pub async fn gate_search(
-    state: &CoreState,
-    caller: Caller,
-    query: SearchQuery,
-) -> Result<FoundTickets, Problem> {
+pub async fn gate_search(state: &CoreState, caller: Caller, query: SearchQuery) -> Result<FoundTickets, Problem> {
     search::find(state, &state.app.ticket_lists, caller, query).await
 }
 

@@ -77,8 +77,7 @@ pub async fn chart_show(
     id: &str,
     query: PlanQuery,
 ) -> Result<Response, Problem> {
-    let ExportedPlan { format, text, lost } =
-        hall::export(state, &state.app.exported_plans, client, id, query).await?;
+    let ExportedPlan { format, text, lost } = hall::export(state, &state.app.exported_plans, client, id, query).await?;
     let content_type = match format {
         Format::Usher | Format::Pretix => "application/json",
         Format::Csv => "text/csv; charset=utf-8",

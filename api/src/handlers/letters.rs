@@ -18,10 +18,6 @@ pub async fn letter_create(
     request: NewLetter,
 ) -> Result<(StatusCode, axum::Json<LetterView>), Problem> {
     let view = manage::create(state, &caller, &audit, key, request, check).await?;
-    let status = if check {
-        StatusCode::OK
-    } else {
-        StatusCode::ACCEPTED
-    };
+    let status = if check { StatusCode::OK } else { StatusCode::ACCEPTED };
     Ok((status, axum::Json(view)))
 }

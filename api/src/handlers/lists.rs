@@ -22,16 +22,10 @@ pub async fn lists(
     id: &str,
     query: ListQuery,
 ) -> Result<Response, Problem> {
-    Ok(
-        match export::read(state, &caller, &audit, id, query).await? {
-            List::View(view) => (download::PRIVATE, axum::Json(view)).into_response(),
-            List::File {
-                stem,
-                format,
-                chunks,
-            } => download::spreadsheet(format, &stem, streamed(chunks)),
-        },
-    )
+    Ok(match export::read(state, &caller, &audit, id, query).await? {
+        List::View(view) => (download::PRIVATE, axum::Json(view)).into_response(),
+        List::File { stem, format, chunks } => download::spreadsheet(format, &stem, streamed(chunks)),
+    })
 }
 
 pub async fn subscribers(
@@ -44,9 +38,7 @@ pub async fn subscribers(
     let read = back_office::lists::subscribers::read(state, &caller, chosen, &audit, query);
     Ok(match read.await? {
         Subscribers::Count(count) => (download::PRIVATE, axum::Json(count)).into_response(),
-        Subscribers::File { format, chunks } => {
-            download::spreadsheet(format, "subscribers", streamed(chunks))
-        }
+        Subscribers::File { format, chunks } => download::spreadsheet(format, "subscribers", streamed(chunks)),
     })
 }
 

@@ -8,20 +8,12 @@ use http::header;
 
 use crate::CoreState;
 
-pub async fn event_live(
-    state: &CoreState,
-    caller: Caller,
-    event_id: &str,
-) -> Result<Response, Problem> {
+pub async fn event_live(state: &CoreState, caller: Caller, event_id: &str) -> Result<Response, Problem> {
     let answer = state.app.live_sales.json(state, &caller, event_id).await?;
     Ok(uncached_json(answer))
 }
 
-pub async fn tour_live(
-    state: &CoreState,
-    caller: Caller,
-    event_id: &str,
-) -> Result<Response, Problem> {
+pub async fn tour_live(state: &CoreState, caller: Caller, event_id: &str) -> Result<Response, Problem> {
     let answer = state.app.live_sales.tour_json(state, &caller, event_id);
     Ok(uncached_json(answer.await?))
 }

@@ -20,17 +20,9 @@ pub async fn order_tickets_pdf(
     Ok(download::inline("application/pdf", "tickets.pdf", file))
 }
 
-pub async fn order_calendar(
-    state: &CoreState,
-    caller: Caller,
-    id: &str,
-) -> Result<Response, Problem> {
+pub async fn order_calendar(state: &CoreState, caller: Caller, id: &str) -> Result<Response, Problem> {
     let file = downloads::calendar(state, &caller, id).await?;
-    Ok(download::attachment(
-        "text/calendar; charset=utf-8",
-        "event.ics",
-        file,
-    ))
+    Ok(download::attachment("text/calendar; charset=utf-8", "event.ics", file))
 }
 
 pub async fn order_mail(

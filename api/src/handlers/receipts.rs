@@ -28,32 +28,16 @@ pub async fn order_receipt_xml(
     Ok(download::attachment("application/xml", "invoice.xml", file))
 }
 
-pub async fn order_pro_forma_pdf(
-    state: &CoreState,
-    caller: Caller,
-    id: &str,
-) -> Result<Response, Problem> {
+pub async fn order_pro_forma_pdf(state: &CoreState, caller: Caller, id: &str) -> Result<Response, Problem> {
     let file = documents::pro_forma(state, &caller, id)
         .await?
         .document
         .download(state, &caller)
         .await?;
-    Ok(download::inline(
-        "application/pdf",
-        "pro-forma-invoice.pdf",
-        file,
-    ))
+    Ok(download::inline("application/pdf", "pro-forma-invoice.pdf", file))
 }
 
-pub async fn order_pro_forma_xml(
-    state: &CoreState,
-    caller: Caller,
-    id: &str,
-) -> Result<Response, Problem> {
+pub async fn order_pro_forma_xml(state: &CoreState, caller: Caller, id: &str) -> Result<Response, Problem> {
     let file = documents::pro_forma(state, &caller, id).await?.into_xml()?;
-    Ok(download::attachment(
-        "application/xml",
-        "pro-forma-invoice.xml",
-        file,
-    ))
+    Ok(download::attachment("application/xml", "pro-forma-invoice.xml", file))
 }

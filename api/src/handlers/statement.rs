@@ -18,10 +18,6 @@ pub async fn show_statement(
     let shown = statement::show(state, caller, chosen, query).await?;
     Ok(match shown {
         Statement::View(view) => (download::PRIVATE, axum::Json(view)).into_response(),
-        Statement::File {
-            stem,
-            format,
-            bytes,
-        } => download::spreadsheet(format, &stem, bytes),
+        Statement::File { stem, format, bytes } => download::spreadsheet(format, &stem, bytes),
     })
 }

@@ -31,7 +31,5 @@ pub async fn subscription_rotate(
     key: Option<String>,
     id: &str,
 ) -> Result<Uncached<SubscriptionSecret>, Problem> {
-    manage::rotate(state, caller, audit, key, id)
-        .await
-        .map(uncached)
+    manage::rotate(state, caller, audit, key, id).await.map(uncached)
 }

@@ -10,12 +10,7 @@ use crate::{CoreState, download};
 
 pub async fn ticket_qr(state: &CoreState, caller: Caller, id: &str) -> Result<Response, Problem> {
     let svg = show::qr_svg(state, &caller, id).await?;
-    Ok((
-        [(header::CONTENT_TYPE, "image/svg+xml")],
-        download::PRIVATE,
-        svg,
-    )
-        .into_response())
+    Ok(([(header::CONTENT_TYPE, "image/svg+xml")], download::PRIVATE, svg).into_response())
 }
 
 pub async fn ticket_keys(state: &CoreState) -> Result<Response, Problem> {

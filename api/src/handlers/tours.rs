@@ -19,11 +19,7 @@ pub async fn tour_show(state: &CoreState, id: &str) -> Result<Response, Problem>
     let event = parse_event_id(id)?;
     let prices = &state.app.sale.price_lists;
     let render = || json_bytes(&sale::events::tour::show(state, prices, event)?);
-    let body = state
-        .app
-        .sale
-        .tours
-        .get(event, state.backend.now(), render)?;
+    let body = state.app.sale.tours.get(event, state.backend.now(), render)?;
     let headers = [
         (header::CONTENT_TYPE, "application/json"),
         (header::CACHE_CONTROL, "public, max-age=1"),
@@ -39,17 +35,10 @@ pub async fn phase_codes(
     number: &str,
 ) -> Result<Response, Problem> {
     let file = codes::file(state, caller, client, id, number).await?;
-    Ok(download::attachment(
-        "text/csv; charset=utf-8",
-        "codes.csv",
-        file,
-    ))
+    Ok(download::attachment("text/csv; charset=utf-8", "codes.csv", file))
 }
 
-#[expect(
-    clippy::too_many_arguments,
-    reason = "the route table passes each argument"
-)]
+#[expect(clippy::too_many_arguments, reason = "the route table passes each argument")]
 pub async fn phase_list_create(
     state: &CoreState,
     caller: Caller,

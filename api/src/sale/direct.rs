@@ -95,10 +95,7 @@ impl DirectRoute {
             return false;
         };
         match &self.suffix {
-            Some(suffix) => rest
-                .strip_suffix(&**suffix)
-                .and_then(text::parse_id)
-                .is_some(),
+            Some(suffix) => rest.strip_suffix(&**suffix).and_then(text::parse_id).is_some(),
             None => rest.is_empty(),
         }
     }
@@ -106,10 +103,7 @@ impl DirectRoute {
 
 /// Extracts the arguments of a handler in the order of its parameters, as axum does, and calls it.
 trait Handler: Default + Send + 'static {
-    fn call(
-        live: &AppState,
-        request: Request,
-    ) -> impl Future<Output = Result<Response, Problem>> + Send;
+    fn call(live: &AppState, request: Request) -> impl Future<Output = Result<Response, Problem>> + Send;
 }
 
 /// A handler with the live state.
@@ -124,15 +118,9 @@ impl<H: Handler> Endpoint for Bound<'_, H> {
 /// Each handler and role has a future of its own, so that none is larger than it needs to be.
 fn start<H: Handler>(guard: Arc<Guard>, request: Request) -> BoxFuture<'static, Response> {
     if guard.state.is_front() {
-        Box::pin(async move {
-            front_routes::answer(&guard, request, Bound(&guard.state, H::default())).await
-        })
+        Box::pin(async move { front_routes::answer(&guard, request, Bound(&guard.state, H::default())).await })
     } else {
-        Box::pin(async move {
-            guard
-                .answer(request, None, Bound(&guard.state, H::default()))
-                .await
-        })
+        Box::pin(async move { guard.answer(request, None, Bound(&guard.state, H::default())).await })
     }
 }
 

@@ -100,9 +100,7 @@ fn may_see_all(state: &AppState, request: &Parts, record: &EventRecord) -> Resul
     }
     // The guard does not authenticate callers of public routes.
     match state.present_caller(&request.headers) {
-        Ok(caller) if caller.role != Role::Buyer => {
-            Ok(state.core()?.rights(&caller).may(Task::Figures, record))
-        }
+        Ok(caller) if caller.role != Role::Buyer => Ok(state.core()?.rights(&caller).may(Task::Figures, record)),
         Err(problem) if problem.code() == Code::NO_REPLICA => Err(problem),
         _ => Ok(false),
     }

@@ -43,9 +43,7 @@ const USUAL_ANSWER_BYTES: usize = 1_024;
 pub struct QueuePoll;
 
 pub(crate) fn json_bytes(document: &impl Serialize) -> Result<Bytes, Problem> {
-    serde_json::to_vec(document)
-        .map(Bytes::from)
-        .map_err(not_rendered)
+    serde_json::to_vec(document).map(Bytes::from).map_err(not_rendered)
 }
 
 /// As `axum::Json`, whose buffer would grow several times.
@@ -55,9 +53,7 @@ fn json_response(status: StatusCode, document: &impl Serialize) -> Result<Respon
     let mut response = Response::new(json.into());
     *response.status_mut() = status;
     let content_type = const { HeaderValue::from_static("application/json") };
-    response
-        .headers_mut()
-        .insert(header::CONTENT_TYPE, content_type);
+    response.headers_mut().insert(header::CONTENT_TYPE, content_type);
     Ok(response)
 }
 

@@ -13,10 +13,7 @@ use super::{QueuePoll, json_bytes, json_response};
 use crate::extract::{Json, PathText, Query, challenge_response};
 use crate::{AppState, State, auth};
 
-pub async fn queue_document(
-    State(state): State<AppState>,
-    PathText(event_id): PathText,
-) -> Result<Response, Problem> {
+pub async fn queue_document(State(state): State<AppState>, PathText(event_id): PathText) -> Result<Response, Problem> {
     let event = events::parse_event_id(&event_id)?;
     let record = state.event_or_phase(event)?;
     let render = || json_bytes(&document::document(&state, &record)?);
@@ -61,10 +58,7 @@ pub async fn queue_join_unverified(
     json_response(StatusCode::OK, &joined.await?)
 }
 
-pub async fn queue_status(
-    State(state): State<AppState>,
-    headers: HeaderMap,
-) -> Result<Response, Problem> {
+pub async fn queue_status(State(state): State<AppState>, headers: HeaderMap) -> Result<Response, Problem> {
     let token = auth::bearer(&headers)?;
     let answer = match status::status(&state, token).await {
         // Not left to `crate::scope`, which would verify the token of every poll twice.

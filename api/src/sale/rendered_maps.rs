@@ -72,10 +72,7 @@ impl Slot {
     }
 
     /// A map whose rendering was started after this call, by this request or by another one.
-    pub async fn render<E>(
-        &self,
-        render: impl FnOnce(&mut KnownStates) -> Result<Rendered, E>,
-    ) -> Result<Rendered, E> {
+    pub async fn render<E>(&self, render: impl FnOnce(&mut KnownStates) -> Result<Rendered, E>) -> Result<Rendered, E> {
         let started_before = self.started.load(Ordering::SeqCst);
         let mut known = self.rendering.lock().await;
         if let Some((number, map)) = self.latest_and_number()

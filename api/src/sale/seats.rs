@@ -50,28 +50,21 @@ pub async fn seats(
         let plain = given.strip_suffix("-gzip");
         (given == "*" || plain.unwrap_or(given) == tag).then_some(plain.is_some())
     };
-    let known_tags = headers
-        .get(header::IF_NONE_MATCH)
-        .and_then(|value| value.to_str().ok());
+    let known_tags = headers.get(header::IF_NONE_MATCH).and_then(|value| value.to_str().ok());
     let mut known_tags = known_tags.unwrap_or_default().split(',');
     if let Some(gzipped) = known_tags.find_map(matches) {
         // With the tag of the map that the client has, or caches would not find it (RFC 9111 §4.3.4).
         return Ok((StatusCode::NOT_MODIFIED, cache_headers(&tag, gzipped)).into_response());
     }
     let map = cached_or_rendered(&state, &record, only, &tag, age_ms).await?;
-    let kind = (
-        header::CONTENT_TYPE,
-        HeaderValue::from_static("application/json"),
-    );
-    Ok(
-        match map.gzipped.filter(|_| crate::gzip::is_accepted(headers)) {
-            Some(body) => {
-                let gzip = (header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
-                (cache_headers(&map.tag, true), [kind, gzip], body).into_response()
-            }
-            None => (cache_headers(&map.tag, false), [kind], map.plain).into_response(),
-        },
-    )
+    let kind = (header::CONTENT_TYPE, HeaderValue::from_static("application/json"));
+    Ok(match map.gzipped.filter(|_| crate::gzip::is_accepted(headers)) {
+        Some(body) => {
+            let gzip = (header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
+            (cache_headers(&map.tag, true), [kind, gzip], body).into_response()
+        }
+        None => (cache_headers(&map.tag, false), [kind], map.plain).into_response(),
+    })
 }
 
 fn cache_headers(tag: &str, gzipped: bool) -> [(http::HeaderName, HeaderValue); 3] {
@@ -98,8 +91,7 @@ async fn cached_or_rendered(
         state.metrics.maps_reused.inc();
         return Ok(known);
     }
-    slot.render(|known| render(state, record, only, known))
-        .await
+    slot.render(|known| render(state, record, only, known)).await
 }
 
 fn render(

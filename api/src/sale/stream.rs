@@ -89,8 +89,7 @@ fn snapshot_event(
     only: Option<&BTreeSet<SectionNo>>,
 ) -> Result<Vec<Bytes>, Problem> {
     let numbers = (0..record.plan.sections.len()).map(|number| SectionNo(number as u16));
-    let wanted =
-        numbers.filter(|it| only.map_or_else(|| is_public(record, *it), |only| only.contains(it)));
+    let wanted = numbers.filter(|it| only.map_or_else(|| is_public(record, *it), |only| only.contains(it)));
     let missing = || Problem::new(Code::NOT_READY, "the event is being installed");
     let lines = snapshot.lines();
     let mut parts = vec![Bytes::from_static(b"event: snapshot\n")];
@@ -107,10 +106,7 @@ fn snapshot_event(
 }
 
 /// `None` when the broadcast has ended.
-async fn next_frame(
-    updates: &mut broadcast::Receiver<Update>,
-    only: Option<&BTreeSet<SectionNo>>,
-) -> Option<Bytes> {
+async fn next_frame(updates: &mut broadcast::Receiver<Update>, only: Option<&BTreeSet<SectionNo>>) -> Option<Bytes> {
     loop {
         match updates.recv().await {
             Ok(Update::Changes { all, by_section }) => {
@@ -146,11 +142,7 @@ struct SectionState {
 }
 
 impl Comparison {
-    fn new(
-        state: AppState,
-        record: Arc<EventRecord>,
-        snapshot: Arc<Snapshot>,
-    ) -> Result<Self, Problem> {
+    fn new(state: AppState, record: Arc<EventRecord>, snapshot: Arc<Snapshot>) -> Result<Self, Problem> {
         let shards = shards(&record).into_iter().map(|shard| (shard, 0));
         let mut comparison = Self {
             shards: shards.collect(),
@@ -171,8 +163,7 @@ impl Comparison {
         let mut keep_alive_at = Instant::now() + KEEP_ALIVE_INTERVAL;
         while !broadcasts.remove_if_unused(event) {
             let shards = self.shards.iter();
-            let applied =
-                shards.map(|&(shard, index)| state.backend.seats_changed(shard, event, index));
+            let applied = shards.map(|&(shard, index)| state.backend.seats_changed(shard, event, index));
             let idle_time_max = keep_alive_at.saturating_duration_since(Instant::now());
             if timeout(idle_time_max, select_all(applied)).await.is_ok() {
                 sleep(COMPARE_INTERVAL).await;
@@ -257,11 +248,7 @@ fn section_change(
             (counts.clone(), Some(counts))
         }
         Shape::Seated { seats_per_row, .. } => {
-            let pairs = before
-                .iter()
-                .flat_map(|it| &it.states)
-                .zip(&states)
-                .enumerate();
+            let pairs = before.iter().flat_map(|it| &it.states).zip(&states).enumerate();
             let changes: Vec<Value> = pairs
                 .filter(|(_, (old, new))| old != new)
                 .map(|(at, (_, new))| {
@@ -274,8 +261,8 @@ fn section_change(
                 "seats_per_row": seats_per_row, "states": String::from_utf8_lossy(&states),
             });
             // Empty when a seat was held and released between two comparisons.
-            let data = (!changes.is_empty())
-                .then(|| json!({"section": name, "revision": revision, "changes": changes}));
+            let data =
+                (!changes.is_empty()).then(|| json!({"section": name, "revision": revision, "changes": changes}));
             (whole, data)
         }
     };

@@ -54,10 +54,7 @@ impl Season {
         let olga = server.token("olga", "organizer").await;
         let scan = json!({"scan_id": text::id(1), "code": ticket["code"], "at": text::time(server.backend.now())});
         let scans = json!({"event_id": online, "door": "South", "scans": [scan]});
-        server
-            .post("/api/v1/gate/scans", &olga, scans)
-            .await
-            .expect(200);
+        server.post("/api/v1/gate/scans", &olga, scans).await.expect(200);
         sell(&server, &olga, &counter, "A-1-2", "cash").await;
         let close = json!({"till": "1", "currency": "EUR", "opening": 0, "counted": 5_000});
         server
@@ -69,24 +66,15 @@ impl Season {
         let olga = server.token("olga", "organizer").await;
         let want = json!({"event_id": counter, "seat_ids": ["A-1-3"], "name": "Nora Nolte"});
         let named = server.post(ORDERS, &olga, want).await.expect(201);
-        let pay = format!(
-            "{ORDERS}/{}/pay",
-            named["order_id"].as_str().expect("an id")
-        );
-        server
-            .post(&pay, &olga, json!({"method": "card"}))
-            .await
-            .expect(200);
+        let pay = format!("{ORDERS}/{}/pay", named["order_id"].as_str().expect("an id"));
+        server.post(&pay, &olga, json!({"method": "card"})).await.expect(200);
         // It has no invoice, and once hid its event from the statement.
         let guests = json!({"guests": [{"name": "Tove"}], "seat_ids": ["A-1-4"]});
         let guest_list = format!("/api/v1/events/{counter}/guest-list");
         server.post(&guest_list, &olga, guests).await.expect(200);
         let events = [online, counter];
         for event in &events {
-            let (path, close) = (
-                format!("/api/v1/events/{event}/sale"),
-                json!({"action": "close"}),
-            );
+            let (path, close) = (format!("/api/v1/events/{event}/sale"), json!({"action": "close"}));
             server.patch(&path, &olga, close).await.expect(200);
         }
         Self {
@@ -134,8 +122,7 @@ impl Season {
         ] {
             answers.push(self.get(&format!("/api/v1/organizer/{path}")).await);
         }
-        let letter =
-            json!({"events": self.events, "subject": "Thank you", "text": "See you next year."});
+        let letter = json!({"events": self.events, "subject": "Thank you", "text": "See you next year."});
         let preview = self
             .server
             .post("/api/v1/organizer/letters?check=true", &self.olga, letter);
@@ -152,9 +139,7 @@ impl Season {
             if position.starts_with(&format!("imported-{SHARDS}-")) {
                 midway().await;
             }
-            let part = record::part(&reader, &position, |_| 1)
-                .await
-                .expect("a part");
+            let part = record::part(&reader, &position, |_| 1).await.expect("a part");
             add_page(&reader, &part.page, &mut rows).await;
             next = part.position;
         }
@@ -165,17 +150,10 @@ impl Season {
     async fn changes(&self) -> BTreeSet<String> {
         let reader = Reader::new(self.server.context.clone());
         let changes = record::changes(&reader.context, &Cursor::oldest(&reader.context)).await;
-        let page = changes
-            .expect("facts")
-            .keys
-            .page(&reader)
-            .await
-            .expect("rows");
+        let page = changes.expect("facts").keys.page(&reader).await.expect("rows");
         let mut rows = BTreeSet::new();
         add_page(&reader, &page, &mut rows).await;
-        let buckets = back_office::record::people::buckets(&reader)
-            .await
-            .expect("buckets");
+        let buckets = back_office::record::people::buckets(&reader).await.expect("buckets");
         let numbers = buckets.iter().map(|bucket| bucket.number).collect();
         let people = back_office::record::people::rows(&reader, numbers)
             .await
@@ -236,41 +214,20 @@ async fn a_clerk_finds_archived_orders_of_their_own_house_after_live_ones() {
     let stranger = server.token("stranger", "organizer").await;
     let field = |name: &str| season.ticket[name].as_str().expect("a text");
     let id = field("order_id");
-    for text in [
-        id,
-        &id[30..],
-        field("ticket_id"),
-        field("code"),
-        "ann@example.org",
-    ] {
+    for text in [id, &id[30..], field("ticket_id"), field("code"), "ann@example.org"] {
         assert_eq!(found(server, olga, text).await, [&*season.order], "{text}");
         assert!(found(server, &stranger, text).await.is_empty(), "{text}");
     }
     assert!(found(server, olga, field("short_code")).await.is_empty());
 
-    server
-        .backend
-        .archive_is_unindexed
-        .store(true, Ordering::SeqCst);
+    server.backend.archive_is_unindexed.store(true, Ordering::SeqCst);
     let by_address = format!("{ORDERS}?text=ann%40example.org");
-    server
-        .get(&by_address, olga)
-        .await
-        .refused(503, "NOT_READY");
-    let (event, ann) = (
-        server.event(|_| ()).await,
-        server.sign_in("ann@example.org").await,
-    );
+    server.get(&by_address, olga).await.refused(503, "NOT_READY");
+    let (event, ann) = (server.event(|_| ()).await, server.sign_in("ann@example.org").await);
     let (live, _) = server.buy(&event, &ann, ["A-1-2"]).await;
     assert_eq!(season.get(&by_address).await["more"], true);
-    server
-        .backend
-        .archive_is_unindexed
-        .store(false, Ordering::SeqCst);
-    assert_eq!(
-        found(server, olga, "ann@example.org").await,
-        [&*live, &*season.order]
-    );
+    server.backend.archive_is_unindexed.store(false, Ordering::SeqCst);
+    assert_eq!(found(server, olga, "ann@example.org").await, [&*live, &*season.order]);
 }
 
 #[tokio::test]
@@ -285,21 +242,11 @@ async fn takings_are_refused_while_a_replica_lacks_a_restored_event() {
     let id = text::parse_event(event).expect("an id");
     let restore = CatalogueCommand::Archive(ArchiveCommand::BeginRestore {
         event: id,
-        seal: server
-            .backend
-            .archived_event(id)
-            .expect("it is archived")
-            .seal,
+        seal: server.backend.archived_event(id).expect("it is archived").seal,
         ignores_caps: false,
     });
-    let begun = server
-        .backend
-        .propose_own_change(restore, Duration::from_secs(1));
-    begun
-        .await
-        .expect("in this process")
-        .outcome
-        .expect("valid");
+    let begun = server.backend.propose_own_change(restore, Duration::from_secs(1));
+    begun.await.expect("in this process").outcome.expect("valid");
     until(|| status(server, event) == ArchiveStatus::Live).await;
     lags.into_iter().for_each(|lag| lag());
     assert_eq!(server.get(TAKINGS, &season.olga).await.status, 503);

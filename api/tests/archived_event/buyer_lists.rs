@@ -18,10 +18,7 @@ async fn bought_refunded_and_received_tickets_stay_in_the_lists() {
     let history = Arc::new(Rebuilt(server.backend.clone()));
     assert!(server.state.history.set(history).is_ok());
     let starts_at = text::time(server.backend.now().plus_ms(3 * DAY_MS));
-    let past = event(&server, |event| {
-        event["about"]["starts_at"] = json!(starts_at)
-    })
-    .await;
+    let past = event(&server, |event| event["about"]["starts_at"] = json!(starts_at)).await;
     let coming = event(&server, |_| ()).await;
     let ann = server.sign_in("ann@example.org").await;
     let ben = server.sign_in("ben@example.org").await;
@@ -35,19 +32,10 @@ async fn bought_refunded_and_received_tickets_stay_in_the_lists() {
         .expect(202);
     becomes(&server, &refunded, &ann, "refunded").await;
     let offer = json!({"ticket_ids": [tickets[1]], "email": "ben@example.org"});
-    assert_eq!(
-        server
-            .post("/api/v1/ticket-offers", &ann, offer)
-            .await
-            .status,
-        204
-    );
+    assert_eq!(server.post("/api/v1/ticket-offers", &ann, offer).await.status, 204);
     let accept = json!({"tickets": [{"ticket_id": tickets[1], "answers": {}}]});
     assert_eq!(
-        server
-            .post("/api/v1/ticket-offers/accept", &ben, accept)
-            .await
-            .status,
+        server.post("/api/v1/ticket-offers/accept", &ben, accept).await.status,
         204
     );
     server.backend.advance(5 * DAY_MS);
@@ -62,12 +50,7 @@ async fn bought_refunded_and_received_tickets_stay_in_the_lists() {
             ("tickets", &ben),
             ("tickets?limit=3", &ann),
         ] {
-            lists.push(
-                server
-                    .get(&format!("/api/v1/{path}"), person)
-                    .await
-                    .expect(200),
-            );
+            lists.push(server.get(&format!("/api/v1/{path}"), person).await.expect(200));
         }
         lists
     };
@@ -80,9 +63,7 @@ async fn bought_refunded_and_received_tickets_stay_in_the_lists() {
         *file = [&file[..], &[0]].concat().into();
     }
     for (before, mut after) in before.iter().zip(lists().await) {
-        let archived = after
-            .as_object_mut()
-            .and_then(|it| it.remove("archived_events"));
+        let archived = after.as_object_mut().and_then(|it| it.remove("archived_events"));
         assert_eq!(archived.expect("a list")[0]["event_id"], past);
         assert_eq!(*before, after);
     }

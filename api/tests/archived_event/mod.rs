@@ -95,10 +95,7 @@ async fn only_its_house_archives_an_event_and_a_refusal_states_the_reason() {
     let (_, catalogue, _) = server.backend.copy();
     let records = catalogue.audit_log().records();
     let actions: Vec<&str> = records.map(|it| &*it.entry.action).collect();
-    assert!(
-        actions.ends_with(&["event.archive", "event.restore"]),
-        "{actions:?}"
-    );
+    assert!(actions.ends_with(&["event.archive", "event.restore"]), "{actions:?}");
 }
 
 /// Regression: a slice kept the version at which it was archived, and refused the commands of later ones with `VersionOld`.
@@ -216,12 +213,8 @@ async fn credit_outlives_its_event_and_an_archived_event_can_be_copied() {
         server.token("olga", "organizer").await,
     );
     let (order, tickets) = server.buy(&event, &ann, ["A-1-2"]).await;
-    let for_credit =
-        json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 9_000}});
-    server
-        .post("/api/v1/returns", &ann, for_credit)
-        .await
-        .expect(202);
+    let for_credit = json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 9_000}});
+    server.post("/api/v1/returns", &ann, for_credit).await.expect(202);
     becomes(&server, &order, &ann, "refunded").await;
     let before = server.get("/api/v1/credit", &ann).await.expect(200);
     assert_eq!(before["credit"][0]["balance"]["amount"], 9_000);
@@ -257,10 +250,7 @@ async fn archived_events_have_a_list_of_their_own_with_pages() {
     }
     let olga = server.token("olga", "organizer").await;
     for live in ["/api/v1/events", "/api/v1/organizer/events"] {
-        assert_eq!(
-            ids(&server.get(live, &olga).await.expect(200)),
-            [&events[3]]
-        );
+        assert_eq!(ids(&server.get(live, &olga).await.expect(200)), [&events[3]]);
     }
     let list = async |query: &str, caller: &str| {
         let path = format!("/api/v1/organizer/archived-events?{query}");

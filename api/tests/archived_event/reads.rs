@@ -84,11 +84,7 @@ impl Subjects {
                 _ => &self.callers[..],
             };
             let mut paths = self.paths(route);
-            paths.truncate(if route.path.ends_with(".pdf") {
-                1
-            } else {
-                usize::MAX
-            });
+            paths.truncate(if route.path.ends_with(".pdf") { 1 } else { usize::MAX });
             for path in paths {
                 for (number, token) in callers.iter().enumerate() {
                     let request = request("GET", &path, token).header("x-request-id", "same");
@@ -109,10 +105,7 @@ impl Subjects {
         let event = text::parse_event(&self.event).expect("an id");
         let sale = format!("/api/v1/events/{}/sale", self.event);
         let close = json!({"action": "close"});
-        server
-            .patch(&sale, &self.callers[0], close)
-            .await
-            .expect(200);
+        server.patch(&sale, &self.callers[0], close).await.expect(200);
         let is_settled = |shard| {
             let now = server.backend.now();
             server.backend.read_ledger(ShardId(shard), |ledger| {
@@ -192,15 +185,13 @@ async fn sold(server: &TestServer, spread: u16) -> Subjects {
     let ann = server.sign_in("ann@example.org").await;
     let ben = server.sign_in("ben@example.org").await;
     let (paid, mut tickets) = server.buy(&event, &ann, ["A-1-2", "C-1-1"]).await;
-    let company = json!({"company": "Ost & Sons", "address": "Market 1", "postcode": "1010", "town": "Vienna", "country": "at"});
+    let company =
+        json!({"company": "Ost & Sons", "address": "Market 1", "postcode": "1010", "town": "Vienna", "country": "at"});
     let address = format!("{paid}/invoice-address");
     server.patch(&address, &ann, company).await.expect(200);
 
     let offer = json!({"ticket_ids": [tickets[1]], "email": "ben@example.org"});
-    server
-        .post("/api/v1/ticket-offers", &ann, offer)
-        .await
-        .expect(204);
+    server.post("/api/v1/ticket-offers", &ann, offer).await.expect(204);
     let accept = json!({"tickets": [{ "ticket_id": tickets[1] }]});
     server
         .post("/api/v1/ticket-offers/accept", &ben, accept)
@@ -225,10 +216,7 @@ async fn sold(server: &TestServer, spread: u16) -> Subjects {
     let order = server.post(ORDERS, &olga, want).await.expect(201);
     let order = format!("{ORDERS}/{}", order["order_id"].as_str().expect("an id"));
     let cash = json!({"method": "cash"});
-    server
-        .post(&format!("{order}/pay"), &olga, cash)
-        .await
-        .expect(200);
+    server.post(&format!("{order}/pay"), &olga, cash).await.expect(200);
     orders.push(order);
     server.backend.advance(11 * MINUTE_MS + 1_000);
     Subjects {
@@ -265,10 +253,7 @@ async fn a_draw_and_its_proofs_read_the_same_in_the_archive() {
     let server = TestServer::start().await;
     let (olga, mut event) = (server.token("olga", "organizer").await, example());
     event["queue"] = json!({"admit_per_minute": 6_000});
-    let created = server
-        .post("/api/v1/events", &olga, event)
-        .await
-        .expect(201);
+    let created = server.post("/api/v1/events", &olga, event).await.expect(201);
     let event = created["event_id"].as_str().expect("an id").to_owned();
     let join = format!("/api/v1/queue/join?event_id={event}");
     let mut queue_tokens = Vec::new();
@@ -279,12 +264,7 @@ async fn a_draw_and_its_proofs_read_the_same_in_the_archive() {
     }
     server.open_sale(&event, &olga).await;
     for _ in 0..100 {
-        if server
-            .get("/api/v1/queue/proof", &queue_tokens[0])
-            .await
-            .status
-            == 200
-        {
+        if server.get("/api/v1/queue/proof", &queue_tokens[0]).await.status == 200 {
             break;
         }
         server.backend.advance(1_000);

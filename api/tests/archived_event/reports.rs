@@ -67,8 +67,7 @@ async fn replayed_reports_refund_nothing_and_only_an_unknown_order_is_refunded()
         opened_s: u32::try_from(server.now_s()).expect("a time of this century"),
     };
     let key = payment_key(CLUSTER, order, PaymentStep::Authorize, attempt);
-    let unknown =
-        json!({"type": "captured", "order": text::id(order.0), "key": key, "reference": "lost"});
+    let unknown = json!({"type": "captured", "order": text::id(order.0), "key": key, "reference": "lost"});
     let unindexed = &server.backend.archive_is_unindexed;
     unindexed.store(true, Ordering::SeqCst);
     for report in replays.iter().chain([&unknown]) {
@@ -81,9 +80,7 @@ async fn replayed_reports_refund_nothing_and_only_an_unknown_order_is_refunded()
     // The return of the payment stays due while the provider cannot be reached.
     *server.gateway.down.lock().expect("no panics") = true;
     paid.webhook(&unknown).await.expect(200);
-    let due = server
-        .backend
-        .read_ledger(home, |it| it.payments_due_count());
+    let due = server.backend.read_ledger(home, |it| it.payments_due_count());
     assert_eq!(due, 1);
     assert_eq!(status(&server, &paid.event), ArchiveStatus::Archived);
 }
@@ -112,12 +109,7 @@ async fn a_failed_refund_restores_the_event() {
     let paid = Paid::new(&server, &["Full"]).await;
     paid.refund(Value::Null).await.expect(202);
     paid.until(|refunds| refunds["refunded"] == 1).await;
-    let calls = server
-        .gateway
-        .refund_calls
-        .lock()
-        .expect("no panics")
-        .clone();
+    let calls = server.gateway.refund_calls.lock().expect("no panics").clone();
     server.archive(&paid.event).await;
     let failed = json!({"type": "refund_failed", "order": paid.id, "key": calls[0].0, "reference": "pay",
         "reason": "lost_or_stolen_card"});

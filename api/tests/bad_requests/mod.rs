@@ -46,7 +46,8 @@ struct World {
 
 /// Two rows of two categories.
 fn small_hall() -> Value {
-    let row = |label: &str, y: u32, category: &str| json!({"label": label, "at": [[100, y], [150, y]], "category": category});
+    let row =
+        |label: &str, y: u32, category: &str| json!({"label": label, "at": [[100, y], [150, y]], "category": category});
     json!({
         "usher_chart": 1, "name": "Hall", "size": [1000, 1000], "focus": [500, 0],
         "categories": [{"key": "A", "name": "Front"}, {"key": "B", "name": "Back"}],
@@ -57,10 +58,7 @@ fn small_hall() -> Value {
 async fn world(server: &TestServer) -> World {
     let event = server.event(|_| ()).await;
     let olga = server.token("olga", "organizer").await;
-    let chart = server
-        .post("/api/v1/charts", &olga, small_hall())
-        .await
-        .expect(201);
+    let chart = server.post("/api/v1/charts", &olga, small_hall()).await.expect(201);
     let chart = chart["chart_id"].as_str().expect("an id").to_owned();
     let in_hall = |event: &mut Value| {
         event.as_object_mut().expect("an object").remove("sections");
@@ -71,17 +69,11 @@ async fn world(server: &TestServer) -> World {
     let queued = server
         .event(|event| event["queue"] = json!({"admit_per_minute": 0}))
         .await;
-    let (ann, bob) = (
-        server.token("ann", "buyer").await,
-        server.token("bob", "buyer").await,
-    );
+    let (ann, bob) = (server.token("ann", "buyer").await, server.token("bob", "buyer").await);
     let reserve = |seat: &str| json!({"event_id": event, "seat_ids": [seat]});
     let path = "/api/v1/seats/reserve";
     let id = |value: &Value| value["order_id"].as_str().expect("an id").to_owned();
-    let order = id(&server
-        .keyed(path, &ann, "taken", reserve("A-1-2"))
-        .await
-        .expect(201));
+    let order = id(&server.keyed(path, &ann, "taken", reserve("A-1-2")).await.expect(201));
     let paid = id(&server.post(path, &ann, reserve("A-1-3")).await.expect(201));
     let pay = format!("/api/v1/orders/{paid}/pay");
     let answer = server
@@ -141,8 +133,7 @@ async fn every_invalid_request_gets_its_problem_and_changes_nothing() {
             break;
         }
         let named = body["field"].as_str().unwrap_or_default();
-        let as_expected =
-            answer.status.as_u16() == status && answer.error() == error && named == field;
+        let as_expected = answer.status.as_u16() == status && answer.error() == error && named == field;
         let is_complete = answer.header("content-type") == "application/problem+json"
             && body["status"] == status
             && body["type"]
@@ -155,12 +146,7 @@ async fn every_invalid_request_gets_its_problem_and_changes_nothing() {
             ));
         }
     }
-    assert!(
-        wrong.is_empty(),
-        "{} wrong:\n{}",
-        wrong.len(),
-        wrong.join("\n")
-    );
+    assert!(wrong.is_empty(), "{} wrong:\n{}", wrong.len(), wrong.join("\n"));
 }
 
 #[tokio::test]
@@ -181,16 +167,13 @@ async fn a_request_for_a_taken_seat_leaves_seats_and_allowances_as_they_were() {
                 .await
                 .refused(409, "SEAT_TAKEN");
         }
-        let buyer_id =
-            base::identity::person_id(base::config::OWN_ISSUER, &format!("late {number}"));
+        let buyer_id = base::identity::person_id(base::config::OWN_ISSUER, &format!("late {number}"));
         let event_id = catalogue::text::parse_event(&world.event).expect("an id");
         let allowance_used: u16 = (1..=test_server::server::SHARDS)
             .map(|shard| {
                 server
                     .backend
-                    .read_ledger(ledger::ShardId(shard), |ledger| {
-                        ledger.buyer(event_id, buyer_id).seats
-                    })
+                    .read_ledger(ledger::ShardId(shard), |ledger| ledger.buyer(event_id, buyer_id).seats)
             })
             .sum();
         assert_eq!(allowance_used, 0);

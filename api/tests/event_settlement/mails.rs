@@ -45,10 +45,7 @@ async fn recipients_get_one_email_each_morning_until_the_postponed_event_is_over
     }
     let first = json!({"emails": ["ann@example.org", "ben@example.org", "Ann@example.org"]});
     let saved = set(&server, &event, first).await.expect(200);
-    assert_eq!(
-        saved["emails"],
-        json!(["ann@example.org", "ben@example.org"])
-    );
+    assert_eq!(saved["emails"], json!(["ann@example.org", "ben@example.org"]));
     assert!(send_after(&server, 21).await.is_empty(), "it is 06:00");
 
     let sent = send_after(&server, 1).await;
@@ -74,13 +71,8 @@ async fn recipients_get_one_email_each_morning_until_the_postponed_event_is_over
     );
     let second = json!({"emails": ["ben@example.org", "cleo@example.org"], "language": "de", "expected_version": saved["version"]});
     set(&server, &event, second.clone()).await.expect(200);
-    set(&server, &event, second)
-        .await
-        .refused(409, "VERSION_CONFLICT");
-    assert!(
-        send_after(&server, 1).await.is_empty(),
-        "today's emails are sent"
-    );
+    set(&server, &event, second).await.refused(409, "VERSION_CONFLICT");
+    assert!(send_after(&server, 1).await.is_empty(), "today's emails are sent");
 
     let olga = server.token("olga", "organizer").await;
     let path = format!("/api/v1/events/{event}");
@@ -91,37 +83,21 @@ async fn recipients_get_one_email_each_morning_until_the_postponed_event_is_over
     let later = json!({"about": {"starts_at": "2027-01-20T19:00:00Z"}});
     server.patch(&path, &olga, later).await.expect(200);
     let sent = send_after(&server, 3 * 24).await;
-    assert_eq!(
-        names(&sent),
-        ["ben", "cleo"],
-        "three mornings are one email"
-    );
+    assert_eq!(names(&sent), ["ben", "cleo"], "three mornings are one email");
     assert!(
         sent[0].text.contains("Die nächste E-Mail folgt morgen"),
         "{}",
         sent[0].text
     );
-    assert_eq!(
-        send_after(&server, 24).await.len(),
-        2,
-        "the day of the event"
-    );
+    assert_eq!(send_after(&server, 24).await.len(), 2, "the day of the event");
     let sent = send_after(&server, 24).await;
-    assert!(
-        sent[1].text.contains("Dies ist die letzte E-Mail."),
-        "{}",
-        sent[1].text
-    );
+    assert!(sent[1].text.contains("Dies ist die letzte E-Mail."), "{}", sent[1].text);
     assert!(send_after(&server, 24).await.is_empty());
     let late = set(&server, &event, json!({"emails": ["dan@example.org"]})).await;
     assert_eq!(late.error(), "TRANSITION_ILLEGAL");
 
     let (_, catalogue, _) = server.backend.copy();
-    assert_eq!(
-        catalogue.settlement_mails().count(),
-        0,
-        "no address is kept"
-    );
+    assert_eq!(catalogue.settlement_mails().count(), 0, "no address is kept");
     let records = catalogue.audit_log().records().map(|it| &it.entry);
     let changes = Vec::from_iter(records.filter(|it| it.action == "event.settlement_recipients"));
     assert!(
@@ -140,9 +116,7 @@ async fn a_stranger_gets_few_emails_which_end_by_link_erasure_or_time() {
     let server = TestServer::start().await;
     let (first, second) = (server.event(|_| ()).await, server.event(|_| ()).await);
     let aliases = Vec::from_iter((0..4).map(|it| format!("ann+{it}@example.org")));
-    set(&server, &first, json!({"emails": aliases}))
-        .await
-        .expect(200);
+    set(&server, &first, json!({"emails": aliases})).await.expect(200);
     let sixth = json!({"emails": ["ann@example.org", "ann+x@example.org"]});
     let refused = set(&server, &second, sixth).await;
     assert_eq!(refused.json()["settlements_max"], 5);
@@ -203,24 +177,13 @@ async fn a_tour_whose_remaining_night_is_cancelled_gets_a_last_email() {
     server.patch(&path, &tour.olga, later).await.expect(200);
     let recipients = format!("{path}/settlement/recipients?tour=true");
     let emails = json!({"emails": ["ann@example.org"]});
-    server
-        .patch(&recipients, &tour.olga, emails)
-        .await
-        .expect(200);
+    server.patch(&recipients, &tour.olga, emails).await.expect(200);
     let sent = send_after(server, 15 * 24).await;
     assert!(sent[0].text.contains("0 of 120"), "{}", sent[0].text);
 
-    let (olga, cancel) = (
-        server.token("olga", "organizer").await,
-        json!({"action": "cancel"}),
-    );
-    server
-        .patch(&format!("{path}/sale"), &olga, cancel)
-        .await
-        .expect(200);
-    let view = server
-        .get(&format!("{path}/settlement?tour=true"), &olga)
-        .await;
+    let (olga, cancel) = (server.token("olga", "organizer").await, json!({"action": "cancel"}));
+    server.patch(&format!("{path}/sale"), &olga, cancel).await.expect(200);
+    let view = server.get(&format!("{path}/settlement?tour=true"), &olga).await;
     assert_eq!(view.expect(200)["groups"][1]["night"]["is_cancelled"], true);
     let sent = send_after(server, 24).await;
     let text = &sent[0].text;
@@ -234,10 +197,7 @@ async fn a_tour_whose_remaining_night_is_cancelled_gets_a_last_email() {
 #[tokio::test]
 async fn a_cancelled_event_can_lose_recipients_and_is_archived_after_its_last_email() {
     let server = TestServer::with_config(|it| it.archive.delivers_mail = true).await;
-    let (event, olga) = (
-        server.event(|_| ()).await,
-        server.token("olga", "organizer").await,
-    );
+    let (event, olga) = (server.event(|_| ()).await, server.token("olga", "organizer").await);
     let both = json!({"emails": ["ann@example.org", "ben@example.org"]});
     set(&server, &event, both.clone()).await.expect(200);
     let path = |rest: &str| format!("/api/v1/events/{event}/{rest}");
@@ -245,18 +205,12 @@ async fn a_cancelled_event_can_lose_recipients_and_is_archived_after_its_last_em
     server.patch(&path("sale"), &olga, cancel).await.expect(200);
     let one = json!({"emails": ["ann@example.org"]});
     set(&server, &event, one).await.expect(200);
-    set(&server, &event, both)
-        .await
-        .refused(409, "TRANSITION_ILLEGAL");
+    set(&server, &event, both).await.refused(409, "TRANSITION_ILLEGAL");
     let operator = server.token("otto", "operator").await;
     let early = server.post(&path("archive"), &operator, Value::Null).await;
     assert_eq!(early.refused(409, "EVENT_IN_USE")["obstacle"], "email");
     let sent = send_after(&server, 24).await;
     assert_eq!(names(&sent), ["ann"]);
-    assert!(
-        sent[0].subject.ends_with(", cancelled"),
-        "{}",
-        sent[0].subject
-    );
+    assert!(sent[0].subject.ends_with(", cancelled"), "{}", sent[0].subject);
     server.archive(&event).await;
 }

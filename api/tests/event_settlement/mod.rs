@@ -27,10 +27,7 @@ fn row(ticket_type: &str, price: u64, [sold, scanned]: [u32; 2], amounts: Value)
 /// Stalls of 20 seats at €68 or €48 and a floor for 100 at €18.50. Prices contain a fee of €2 and 7 % VAT, and a return costs 10 %.
 async fn show(server: &TestServer) -> String {
     let mut tax = crate::issued_documents::tax();
-    (tax["rates"], tax["fee"]) = (
-        json!([{"rate": 700}]),
-        json!({"amount": 200, "tax": {"rate": 1900}}),
-    );
+    (tax["rates"], tax["fee"]) = (json!([{"rate": 700}]), json!({"amount": 200, "tax": {"rate": 1900}}));
     let change = |event: &mut Value| {
         event["ticket_types"] = json!([{"name": "Full"}, {"name": "Reduced"}]);
         event["sections"] = json!([
@@ -63,17 +60,11 @@ async fn play(server: &TestServer, event: &str, olga: &str) {
         .buy(event, &ann, ["Stalls-1-1", "Stalls-1-2", "Stalls-1-3"])
         .await;
     let request = json!({"ticket_ids": [tickets[2]], "refund": {"amount": 6_120}});
-    server
-        .post("/api/v1/returns", &ann, request)
-        .await
-        .expect(202);
+    server.post("/api/v1/returns", &ann, request).await.expect(202);
     let ticket = crate::after_sale::ticket(server, &tickets[0], &ann).await;
     let scan = json!({"scan_id": text::id(1), "code": ticket["code"], "at": text::time(ledger::Timestamp(server.now_s() * 1_000))});
     let scans = json!({"event_id": event, "door": "North", "scans": [scan]});
-    server
-        .post("/api/v1/gate/scans", olga, scans)
-        .await
-        .expect(200);
+    server.post("/api/v1/gate/scans", olga, scans).await.expect(200);
 
     let disputed = server.buy_as(event, "ben", ["Stalls-1-4"]).await;
     server.charge_back(&order_id(&disputed), 6_800).await;
@@ -84,18 +75,9 @@ async fn play(server: &TestServer, event: &str, olga: &str) {
         "name": "Class 7b", "until": until, "seat_ids": ["Stalls-1-5", "Stalls-2-1"],
         "tickets": [{"ticket_type": "Reduced", "count": 1}, {"ticket_type": "Full", "count": 1, "complimentary": true}],
     });
-    let school = server
-        .post(&path("/reservations"), olga, school)
-        .await
-        .expect(201);
-    let pay = format!(
-        "{ORDERS}/{}/pay",
-        school["order_id"].as_str().expect("an id")
-    );
-    server
-        .post(&pay, olga, json!({"method": "cash"}))
-        .await
-        .expect(200);
+    let school = server.post(&path("/reservations"), olga, school).await.expect(201);
+    let pay = format!("{ORDERS}/{}/pay", school["order_id"].as_str().expect("an id"));
+    server.post(&pay, olga, json!({"method": "cash"})).await.expect(200);
 
     let dearer = json!({"sections": [{"name": "Stalls", "price": 7_500, "type_prices": [4_800]}]});
     server.patch(&path(""), olga, dearer).await.expect(200);
@@ -163,10 +145,7 @@ async fn a_show_is_settled_to_the_cent_in_every_format() {
         "Chargebacks|1 order, 1 ticket|-68",
         "Net after chargebacks|220.98",
     ] {
-        assert!(
-            lines.iter().any(|it| it == line),
-            "{line} is not in {lines:#?}"
-        );
+        assert!(lines.iter().any(|it| it == line), "{line} is not in {lines:#?}");
     }
     file("format=csv").await.refused(400, "QUERY_INVALID");
 
@@ -179,8 +158,7 @@ fn workbook_lines(file: &[u8]) -> Vec<String> {
     let sheets = spreadsheets::Source::open(file).and_then(|it| it.sheets(|_| 0));
     let sheets = sheets.expect("a workbook");
     let rows = sheets[0].rows();
-    rows.map(|row| Vec::from_iter(row.filled()).join("|"))
-        .collect()
+    rows.map(|row| Vec::from_iter(row.filled()).join("|")).collect()
 }
 
 #[tokio::test]
@@ -203,15 +181,10 @@ async fn a_tour_keeps_its_archived_nights_and_leaves_out_other_events() {
     };
     let view = read(0).await;
     let nights = view["groups"].as_array().expect("nights").iter();
-    let nights = Vec::from_iter(
-        nights.map(|it| json!([it["night"]["event_id"], it["rows"][0]["amounts"]["net"]])),
-    );
+    let nights = Vec::from_iter(nights.map(|it| json!([it["night"]["event_id"], it["rows"][0]["amounts"]["net"]])));
     assert_eq!(
         nights,
-        [
-            json!([tour.nights[0], 5_000]),
-            json!([tour.nights[1], 10_000])
-        ]
+        [json!([tour.nights[0], 5_000]), json!([tour.nights[1], 10_000])]
     );
     assert_eq!(view["total"], amounts(15_000, 0, 0, 15_000));
     for event in [&other, &tour.nights[0], &tour.nights[1]] {
@@ -224,28 +197,18 @@ async fn a_tour_keeps_its_archived_nights_and_leaves_out_other_events() {
 async fn credit_that_was_spent_before_a_chargeback_is_not_set_off() {
     let server = TestServer::start().await;
     let (event, olga) = (show(&server).await, server.token("olga", "organizer").await);
-    let (path, ann) = (
-        format!("/api/v1/events/{event}"),
-        server.token("ann", "buyer").await,
-    );
+    let (path, ann) = (format!("/api/v1/events/{event}"), server.token("ann", "buyer").await);
     let terms = json!({"about": {"after_sale": {"returns": {"kept": 0, "as_credit": true}}}});
     server.patch(&path, &olga, terms).await.expect(200);
     let (order, tickets) = server.buy(&event, &ann, ["Stalls-1-1"]).await;
-    let request =
-        json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 6_800}});
-    server
-        .post("/api/v1/returns", &ann, request)
-        .await
-        .expect(202);
+    let request = json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 6_800}});
+    server.post("/api/v1/returns", &ann, request).await.expect(202);
     becomes(&server, &order, &ann, "refunded").await;
     let held = server
         .try_reserve(&event, &ann, json!({"seat_ids": ["Stalls-1-2"]}))
         .await
         .expect(201);
-    let held = format!(
-        "/api/v1/orders/{}",
-        held["order_id"].as_str().expect("an id")
-    );
+    let held = format!("/api/v1/orders/{}", held["order_id"].as_str().expect("an id"));
     server
         .post(&format!("{held}/credit"), &ann, json!({"spend": true}))
         .await
@@ -253,10 +216,7 @@ async fn credit_that_was_spent_before_a_chargeback_is_not_set_off() {
     server.post(&format!("{held}/pay"), &ann, json!({})).await;
     becomes(&server, &held, &ann, "paid").await;
     server.charge_back(&order_id(&order), 6_800).await;
-    let view = server
-        .get(&format!("{path}/settlement"), &olga)
-        .await
-        .expect(200);
+    let view = server.get(&format!("{path}/settlement"), &olga).await.expect(200);
     assert_eq!([&view["chargeback_orders"], &view["frozen_credit"]], [1, 0]);
 }
 
@@ -272,10 +232,7 @@ async fn void_tickets_keep_their_fee_and_a_chargeback_is_deducted_once() {
         let buyer = server.token(name, "buyer").await;
         let (order, tickets) = server.buy(&event, &buyer, [seat]).await;
         let request = json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 6_800}});
-        server
-            .post("/api/v1/returns", &buyer, request)
-            .await
-            .expect(202);
+        server.post("/api/v1/returns", &buyer, request).await.expect(202);
         becomes(&server, &order, &buyer, "refunded").await;
         order
     };
@@ -284,10 +241,7 @@ async fn void_tickets_keep_their_fee_and_a_chargeback_is_deducted_once() {
     let withdrawn = return_for_credit("ben", "Stalls-1-2").await;
     let withdraw = json!({"credit": {"action": "withdraw", "amount": {"amount": 6_800}}});
     let refund = format!("{withdrawn}/refund");
-    server
-        .keyed(&refund, &olga, "withdraw", withdraw)
-        .await
-        .expect(202);
+    server.keyed(&refund, &olga, "withdraw", withdraw).await.expect(202);
     let disputed = server.buy_as(&event, "cleo", ["Stalls-1-3"]).await;
     server.charge_back(&order_id(&disputed), 6_800).await;
     let (before, ticket) = (read().await, amounts(6_800, 200, 432, 6_168));
@@ -295,18 +249,11 @@ async fn void_tickets_keep_their_fee_and_a_chargeback_is_deducted_once() {
     assert_eq!(before["retained"], ticket);
 
     let cancel = json!({"action": "cancel"});
-    server
-        .patch(&path("/sale"), &olga, cancel)
-        .await
-        .expect(200);
+    server.patch(&path("/sale"), &olga, cancel).await.expect(200);
     // The step of the shard's leader, whose tasks a test server lacks.
     let order = text::parse_order(&order_id(&disputed)).expect("an id");
     let (command, deadline) = (Command::StartRefund { order }, Duration::from_secs(5));
-    let voided = server
-        .context
-        .backend
-        .propose(order.home(), command, deadline)
-        .await;
+    let voided = server.context.backend.propose(order.home(), command, deadline).await;
     voided.expect("a leader").outcome.expect("a paid order");
     let view = read().await;
     assert_eq!(view["admissions"]["sold"], 0);
@@ -320,15 +267,9 @@ async fn void_tickets_keep_their_fee_and_a_chargeback_is_deducted_once() {
         "Chargebacks|2 orders, 2 tickets|-136",
         "Net after chargebacks|55.36",
     ] {
-        assert!(
-            lines.iter().any(|it| it == line),
-            "{line} is not in {lines:#?}"
-        );
+        assert!(lines.iter().any(|it| it == line), "{line} is not in {lines:#?}");
     }
-    assert!(
-        lines.iter().any(|it| it.ends_with(", cancelled")),
-        "{lines:#?}"
-    );
+    assert!(lines.iter().any(|it| it.ends_with(", cancelled")), "{lines:#?}");
 }
 
 #[tokio::test]
@@ -346,10 +287,7 @@ async fn passes_in_a_basket_do_not_change_the_capacities_of_a_festival() {
     assert_eq!(counts(&before[0]), json!([24, 0, 24]));
 
     // A sold pass takes the places of two day tickets.
-    festival
-        .pay(&ann, &id(&basket, "order_id"))
-        .await
-        .expect(200);
+    festival.pay(&ann, &id(&basket, "order_id")).await.expect(200);
     let sold = read().await;
     assert_eq!(counts(&sold[0]), json!([21, 3, 18]));
     assert_eq!(counts(&sold[1][0]["places"]), json!([7, 0, 7]));
@@ -359,26 +297,18 @@ async fn passes_in_a_basket_do_not_change_the_capacities_of_a_festival() {
 #[tokio::test]
 async fn the_workbook_of_a_festival_names_its_days_and_its_discounts() {
     let festival = Festival::new().await;
-    let voucher =
-        json!({"name": "Fan club", "code": "FANSONLY", "tickets": 2, "discount": {"share": 2000}});
+    let voucher = json!({"name": "Fan club", "code": "FANSONLY", "tickets": 2, "discount": {"share": 2000}});
     festival.add_voucher(voucher).await.expect(201);
     let (ann, ben) = (festival.buyer("ann").await, festival.buyer("ben").await);
     let code = json!({"voucher": "FANSONLY"});
-    let basket = festival
-        .reserve_with(&ann, &[("Friday", 1)], code)
-        .await
-        .expect(201);
-    festival
-        .pay(&ann, &id(&basket, "order_id"))
-        .await
-        .expect(200);
+    let basket = festival.reserve_with(&ann, &[("Friday", 1)], code).await.expect(201);
+    festival.pay(&ann, &id(&basket, "order_id")).await.expect(200);
     festival.buy(&ben, &[("Friday", 1)]).await;
 
     let path = festival.path("/settlement?format=xlsx");
     let file = festival.server.get(&path, &festival.olga).await;
     let lines = workbook_lines(&file.bytes);
-    let event =
-        "Lakeside Festival, Tuesday 19 January 2027 – Thursday 21 January 2027, Lakeside Park";
+    let event = "Lakeside Festival, Tuesday 19 January 2027 – Thursday 21 January 2027, Lakeside Park";
     let rows = [
         "Friday|Adult|50|10|0|1|8|0|50|0|50",
         "Friday|Adult, Discount: Fan club|40|1|0|40|0|40",

@@ -17,26 +17,12 @@ use crate::after_sale::{event, mail_to};
 impl Dates {
     /// Cancels `event`, and voids the tickets of its `order`.
     async fn cancel(&self, event: &str, order: &str) -> OrderId {
-        let (path, cancel) = (
-            format!("/api/v1/events/{event}/sale"),
-            json!({"action": "cancel"}),
-        );
-        self.server
-            .patch(&path, &self.olga, cancel)
-            .await
-            .expect(200);
-        let (context, order) = (
-            &self.server.context,
-            text::parse_order(order).expect("an id"),
-        );
-        cancelled_exchange::suspend(context, order)
-            .await
-            .expect("a leader");
+        let (path, cancel) = (format!("/api/v1/events/{event}/sale"), json!({"action": "cancel"}));
+        self.server.patch(&path, &self.olga, cancel).await.expect(200);
+        let (context, order) = (&self.server.context, text::parse_order(order).expect("an id"));
+        cancelled_exchange::suspend(context, order).await.expect("a leader");
         let (command, deadline) = (Command::StartRefund { order }, Duration::from_secs(5));
-        let voided = context
-            .backend
-            .propose(order.home(), command, deadline)
-            .await;
+        let voided = context.backend.propose(order.home(), command, deadline).await;
         voided.expect("a leader").outcome.expect("a paid order");
         order
     }
@@ -78,12 +64,7 @@ async fn a_cancellation_refunds_the_first_payment_of_a_chain(placement: Placemen
     let dates = Dates::new(placement.server().await).await;
     let third = date(&dates.server, 5_000, "EUR").await;
     // Both tickets move to the second date, and one of them moves on.
-    let second = order_id(
-        dates
-            .seat(&dates.order, &dates.second, &["A-1-2", "A-1-3"])
-            .await,
-        200,
-    );
+    let second = order_id(dates.seat(&dates.order, &dates.second, &["A-1-2", "A-1-3"]).await, 200);
     let last = order_id(dates.seat(&second, &third, &["A-1-2"]).await, 200);
 
     let id = dates.cancel(&third, &last).await;
@@ -121,18 +102,16 @@ async fn an_archived_order_is_refunded_and_a_surcharge_stays_a_debt() {
     assert_eq!(dates.owed(&new).await, 1_000);
 
     // After a failure, only the first order has that claim.
-    let (gateway, first) = (
-        &dates.server.gateway,
-        text::parse_order(&dates.order).expect("an id"),
-    );
+    let (gateway, first) = (&dates.server.gateway, text::parse_order(&dates.order).expect("an id"));
     let key = gateway.refunds_of(&dates.order).remove(0).key;
     gateway.fail_refund(&dates.order, &key, "expired_or_canceled_card");
     read_payment(&dates.server.context, first)
         .await
         .expect("the provider answers");
-    let money = dates.server.backend.read_ledger(first.home(), |it| {
-        it.money_of(it.order(first).expect("restored"))
-    });
+    let money = dates
+        .server
+        .backend
+        .read_ledger(first.home(), |it| it.money_of(it.order(first).expect("restored")));
     assert_eq!(money.stuck, Money(5_000));
     assert_eq!(dates.owed(&new).await, 1_000);
 }
@@ -140,12 +119,7 @@ async fn an_archived_order_is_refunded_and_a_surcharge_stays_a_debt() {
 #[tokio::test]
 async fn a_cancellation_does_not_refund_what_the_bank_has_taken() {
     let dates = Dates::new(TestServer::start().await).await;
-    let new = order_id(
-        dates
-            .seat(&dates.order, &dates.second, &["A-1-2", "A-1-3"])
-            .await,
-        200,
-    );
+    let new = order_id(dates.seat(&dates.order, &dates.second, &["A-1-2", "A-1-3"]).await, 200);
     // The loss has not reached the new order yet.
     dates.charge_back().await;
     let id = dates.cancel(&dates.second, &new).await;

@@ -50,14 +50,8 @@ pub fn order_id(answer: Answer, status: u16) -> String {
 
 impl Dates {
     pub async fn new(server: TestServer) -> Self {
-        let (first, second) = (
-            date(&server, 5_000, "EUR").await,
-            date(&server, 6_000, "EUR").await,
-        );
-        let (ann, olga) = (
-            server.sign_in(ANN).await,
-            server.token("olga", "organizer").await,
-        );
+        let (first, second) = (date(&server, 5_000, "EUR").await, date(&server, 6_000, "EUR").await);
+        let (ann, olga) = (server.sign_in(ANN).await, server.token("olga", "organizer").await);
         let (path, tickets) = server.buy(&first, &ann, ["A-1-2", "A-1-3"]).await;
         let order = path.rsplit('/').next().expect("an id").to_owned();
         Self {
@@ -114,18 +108,13 @@ impl Dates {
         (want["name"], want["until"]) = (json!("Class 7b"), json!(text::time(tomorrow)));
         let path = format!("/api/v1/events/{event}/reservations");
         let order = order_id(self.server.post(&path, &self.olga, want).await, 201);
-        self.post(&order, "pay", &json!({"method": "cash"}))
-            .await
-            .expect(200);
+        self.post(&order, "pay", &json!({"method": "cash"})).await.expect(200);
         order
     }
 
     pub async fn refund(&self, order: &str) -> Value {
         let path = format!("/api/v1/orders/{order}/refund");
-        self.server
-            .post(&path, &self.olga, json!({}))
-            .await
-            .expect(202)
+        self.server.post(&path, &self.olga, json!({})).await.expect(202)
     }
 
     pub async fn charge_back(&self) {

@@ -47,8 +47,7 @@ impl Dates {
     }
 
     async fn refund_in_dashboard(&self, total: u64) {
-        self.report(json!({"type": "captured", "refunded": total}))
-            .await;
+        self.report(json!({"type": "captured", "refunded": total})).await;
     }
 
     async fn cancel_in_dashboard(&self, amount: u64) {
@@ -66,10 +65,7 @@ impl Dates {
             )
         });
         let tax = lines("tax").map(|it| (format!("gross {}", it["rate"]), it["gross"].clone()));
-        accounts
-            .chain(tax)
-            .filter(|(_, amount)| *amount != 0)
-            .collect()
+        accounts.chain(tax).filter(|(_, amount)| *amount != 0).collect()
     }
 }
 
@@ -80,11 +76,7 @@ async fn a_chargeback_covers_the_debt_of_the_new_order_until_it_is_won(placement
     let last = order_id(dates.seat(&new, &dates.first, &["A-2-1"]).await, 200);
     dates.dispute("charged_back", 10_000).await;
     let history = dates.get(&format!("organizer/orders/{last}/history")).await;
-    assert_eq!(
-        history["disputed_origin"],
-        Value::Null,
-        "the order has its own part"
-    );
+    assert_eq!(history["disputed_origin"], Value::Null, "the order has its own part");
     assert_eq!(dates.money(&last, "charged_back").await, 5_000);
 
     // Only the surcharge is owed.
@@ -130,8 +122,7 @@ async fn exchanged_credit_covers_a_chargeback_of_refunded_money_until_it_is_won(
     let (server, ann) = (&dates.server, &dates.ann);
     let returnable = event(server, for_credit).await;
     let (_, tickets) = server.buy(&returnable, ann, ["A-1-2"]).await;
-    let back =
-        json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
+    let back = json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
     server.post("/api/v1/returns", ann, back).await.expect(202);
 
     // Credit pays for the first ticket, and a card for the two others.
@@ -144,7 +135,8 @@ async fn exchanged_credit_covers_a_chargeback_of_refunded_money_until_it_is_won(
     }
     dates.tickets = dates.tickets_of(&order).await;
     dates.order = order;
-    let same_price = json!({"event_id": dates.second, "tickets": [{"ticket_id": dates.tickets[0], "seat_id": "A-1-2"}]});
+    let same_price =
+        json!({"event_id": dates.second, "tickets": [{"ticket_id": dates.tickets[0], "seat_id": "A-1-2"}]});
     let new = dates.exchange(&same_price).await;
     dates.refund_in_dashboard(5_000).await;
     dates.dispute("charged_back", 8_000).await;
@@ -161,27 +153,16 @@ async fn a_failed_debit_voids_the_new_tickets_and_withdraws_their_credit() {
     let dates = Dates::new(TestServer::start().await).await;
     let (server, ann) = (&dates.server, &dates.ann);
     let date = event(server, for_credit).await;
-    let new = order_id(
-        dates.seat(&dates.order, &date, &["A-1-2", "A-1-3"]).await,
-        200,
-    );
+    let new = order_id(dates.seat(&dates.order, &date, &["A-1-2", "A-1-3"]).await, 200);
     let tickets = dates.tickets_of(&new).await;
     let stated = ticket(server, &tickets[0], ann).await;
-    let request = json!({"ticket_ids": [tickets[0]], "refund": stated["refund"], "refund_credit": stated["refund_credit"]});
-    assert!(
-        server
-            .post("/api/v1/returns", ann, request)
-            .await
-            .status
-            .is_success()
-    );
+    let request =
+        json!({"ticket_ids": [tickets[0]], "refund": stated["refund"], "refund_credit": stated["refund_credit"]});
+    assert!(server.post("/api/v1/returns", ann, request).await.status.is_success());
 
     dates.report(json!({"type": "bounced"})).await;
     assert_eq!(ticket(server, &tickets[1], ann).await["status"], "void");
-    assert_eq!(
-        server.get("/api/v1/credit", ann).await.expect(200)["credit"],
-        json!([])
-    );
+    assert_eq!(server.get("/api/v1/credit", ann).await.expect(200)["credit"], json!([]));
     assert_eq!(dates.books().await, json!({}));
     mail_to(server, ANN, "Your payment of €100").await;
 }
@@ -220,14 +201,9 @@ async fn a_refund_in_the_dashboard_withdraws_the_credit_of_two_exchanges_before_
         let credited = order_id(dates.seat(&dates.order, &date, &[seat]).await, 200);
         let tickets = dates.tickets_of(&credited).await;
         let stated = ticket(server, &tickets[0], ann).await;
-        let request = json!({"ticket_ids": tickets, "refund": stated["refund"], "refund_credit": stated["refund_credit"]});
-        assert!(
-            server
-                .post("/api/v1/returns", ann, request)
-                .await
-                .status
-                .is_success()
-        );
+        let request =
+            json!({"ticket_ids": tickets, "refund": stated["refund"], "refund_credit": stated["refund_credit"]});
+        assert!(server.post("/api/v1/returns", ann, request).await.status.is_success());
     }
     let credit = async || server.get("/api/v1/credit", ann).await.expect(200)["credit"].take();
     assert_eq!(credit().await[0]["balance"]["amount"], 10_000);
@@ -245,27 +221,12 @@ async fn a_refund_in_the_dashboard_withdraws_credit_that_has_moved_to_another_sh
     let tickets = dates.tickets_of(&credited).await;
     let stated = ticket(server, &tickets[0], ann).await;
     let request = json!({"ticket_ids": tickets, "refund": stated["refund"], "refund_credit": stated["refund_credit"]});
-    assert!(
-        server
-            .post("/api/v1/returns", ann, request)
-            .await
-            .status
-            .is_success()
-    );
-    let (order, backend) = (
-        text::parse_order(&credited).expect("an id"),
-        &server.context.backend,
-    );
+    assert!(server.post("/api/v1/returns", ann, request).await.status.is_success());
+    let (order, backend) = (text::parse_order(&credited).expect("an id"), &server.context.backend);
     let account = |it: &ledger::Ledger| it.granted_to(it.order(order)?);
-    let account = server
-        .backend
-        .read_ledger(order.home(), account)
-        .expect("credit");
+    let account = server.backend.read_ledger(order.home(), account).expect("credit");
     let router = server.context.router().expect("a router");
-    let to = router
-        .shards()
-        .find(|it| *it != order.home())
-        .expect("two shards");
+    let to = router.shards().find(|it| *it != order.home()).expect("two shards");
     let send = ledger::Command::SendCredit { account, to };
     let sent = backend.propose(order.home(), send, Duration::from_secs(5));
     sent.await.expect("a leader").outcome.expect("a balance");
@@ -287,17 +248,13 @@ async fn a_refund_in_the_dashboard_settles_the_debt_of_the_new_order_first() {
     let dates = Dates::new(TestServer::start().await).await;
     let new = dates.exchange(&dates.request(0, "A-1-2", 11_000)).await;
     dates.refund(&new).await;
-    dates
-        .report(json!({"type": "captured", "refunded": 5_000}))
-        .await;
+    dates.report(json!({"type": "captured", "refunded": 5_000})).await;
     let settled = json!({"provider": 5_000, "sales": -5_000, "gross 1900": 5_000});
     assert_eq!(dates.books().await, settled);
 
     // The rest of the payment voids its ticket, wherever that is.
     let last = dates.exchange(&dates.request(1, "A-1-3", 6_000)).await;
-    dates
-        .report(json!({"type": "refunded", "refunded": 10_000}))
-        .await;
+    dates.report(json!({"type": "refunded", "refunded": 10_000})).await;
     assert!(dates.tickets_of(&last).await.is_empty());
     assert_eq!(dates.books().await, json!({"cash": 1_000, "owed": -1_000}));
 }
@@ -350,10 +307,7 @@ async fn the_new_order_owes_the_money_of_a_cancelled_refund() {
     dates.refund_in_dashboard(10_000).await;
     dates.cancel_in_dashboard(4_000).await;
     assert_eq!(dates.money(&new, "owed").await, 4_000);
-    assert_eq!(
-        dates.books().await,
-        json!({"provider": 4_000, "owed": -4_000})
-    );
+    assert_eq!(dates.books().await, json!({"provider": 4_000, "owed": -4_000}));
     mail_to(&dates.server, ANN, "payment method was not possible").await;
 
     dates.dispute("charged_back", 4_000).await;
@@ -384,20 +338,14 @@ async fn a_chargeback_that_has_covered_nothing_covers_a_refund_that_is_cancelled
         let books = dates.books().await;
         let money = ["provider", "cash", "chargebacks"].map(|it| books[it].clone());
         assert_eq!(money, [5_000, -5_000, 5_000], "{books}");
-        assert!(
-            books["owed"].is_null() && books["pending_refunds"].is_null(),
-            "{books}"
-        );
+        assert!(books["owed"].is_null() && books["pending_refunds"].is_null(), "{books}");
     }
 }
 
 #[tokio::test]
 async fn a_chargeback_that_is_won_in_part_stays_with_its_ticket() {
     let dates = Dates::new(TestServer::start().await).await;
-    let new = order_id(
-        dates.seat(&dates.order, &dates.second, &["A-1-2"]).await,
-        200,
-    );
+    let new = order_id(dates.seat(&dates.order, &dates.second, &["A-1-2"]).await, 200);
     dates.dispute("charged_back", 5_000).await;
     dates.refund(&dates.order).await;
     dates.refund(&new).await;
@@ -428,18 +376,13 @@ async fn a_payout_needs_a_confirmation_while_another_ticket_bears_a_loss() {
 #[tokio::test]
 async fn a_group_that_is_exchanged_one_by_one_is_told_to_exchange_the_rest_together() {
     let dates = Dates::new(TestServer::start().await).await;
-    let hall = |price: u64| {
-        move |it: &mut Value| {
-            it["sections"] = json!([{"name": "Floor", "capacity": 40, "price": price}])
-        }
-    };
+    let hall =
+        |price: u64| move |it: &mut Value| it["sections"] = json!([{"name": "Floor", "capacity": 40, "price": price}]);
     let (first, second) = (
         event(&dates.server, hall(5_000)).await,
         event(&dates.server, hall(4_000)).await,
     );
-    let order = dates
-        .sell_for_cash(&first, json!({"tickets": [{"count": 32}]}))
-        .await;
+    let order = dates.sell_for_cash(&first, json!({"tickets": [{"count": 32}]})).await;
     let tickets = dates.tickets_of(&order).await;
     let exchange = async |done: usize, count: usize| {
         let wanted = tickets[done..done + count]

@@ -18,10 +18,7 @@ in_both_placements!(only_the_difference_moves_and_the_new_tickets_can_be_refunde
 async fn only_the_difference_moves_and_the_new_tickets_can_be_refunded(placement: Placement) {
     let dates = Dates::new(placement.server().await).await;
     let Dates {
-        server,
-        olga,
-        order,
-        ..
+        server, olga, order, ..
     } = &dates;
     let names = json!({"names": ["Ann Berg", "Tom Berg"]});
     assert_eq!(
@@ -34,11 +31,7 @@ async fn only_the_difference_moves_and_the_new_tickets_can_be_refunded(placement
 
     let company = json!({"company": "Berg Boats", "address": "Quay 1", "postcode": "24103", "town": "Lindhaven", "country": "DE"});
     server
-        .patch(
-            &format!("/api/v1/orders/{order}/invoice-address"),
-            olga,
-            company,
-        )
+        .patch(&format!("/api/v1/orders/{order}/invoice-address"), olga, company)
         .await
         .expect(200);
 
@@ -49,19 +42,13 @@ async fn only_the_difference_moves_and_the_new_tickets_can_be_refunded(placement
         .send(&dates.request(1, "A-1-4", 6_000))
         .await
         .refused(404, "TICKET_UNKNOWN");
-    assert_eq!(
-        ticket(server, &dates.tickets[1], &dates.ann).await["status"],
-        "void"
-    );
+    assert_eq!(ticket(server, &dates.tickets[1], &dates.ann).await["status"], "void");
     assert_eq!(dates.money(&new, "paid").await, 6_000);
     assert_eq!(
         dates.get(&format!("orders/{new}/answers")).await["tickets"][0]["name"],
         "Tom Berg"
     );
-    assert_eq!(
-        dates.get("organizer/takings").await["takings"][0]["taken"],
-        1_000
-    );
+    assert_eq!(dates.get("organizer/takings").await["takings"][0]["taken"], 1_000);
     let receipts = dates.get(&format!("orders/{new}/receipts")).await;
     assert!(receipts.to_string().contains("Berg Boats"), "{receipts}");
     let mail = mail_to(server, ANN, "Exchanged:").await;
@@ -101,10 +88,7 @@ async fn only_the_difference_moves_and_the_new_tickets_can_be_refunded(placement
         .expect(200);
     assert_eq!(paid["parts"][0]["method"], "transfer");
     assert_eq!(dates.money(&new, "paid_out").await, 6_000);
-    assert_eq!(
-        dates.get(&format!("orders/{new}")).await["exchanged"],
-        Value::Null
-    );
+    assert_eq!(dates.get(&format!("orders/{new}")).await["exchanged"], Value::Null);
 }
 
 #[tokio::test]
@@ -137,10 +121,7 @@ async fn a_refused_exchange_changes_nothing_and_a_later_chargeback_is_shown() {
 
     dates.charge_back().await;
     assert_eq!(dates.send(&valid).await.error(), "PAYMENT_DISPUTED");
-    assert_eq!(
-        ticket(server, &dates.tickets[1], &dates.ann).await["status"],
-        "valid"
-    );
+    assert_eq!(ticket(server, &dates.tickets[1], &dates.ann).await["status"], "valid");
     assert_eq!(
         dates.get(&format!("organizer/orders/{new}/history")).await["disputed_origin"],
         dates.order
@@ -162,15 +143,9 @@ async fn charged_back_money_is_not_returned_again_after_the_longest_chain_of_exc
     let tickets = dates.tickets_of(&last).await;
     let stated = ticket(server, &tickets[0], ann).await;
     dates.charge_back().await;
-    for (path, field) in [
-        ("/api/v1/returns", "refund"),
-        ("/api/v1/resales", "resale_refund"),
-    ] {
+    for (path, field) in [("/api/v1/returns", "refund"), ("/api/v1/resales", "resale_refund")] {
         let request = json!({"ticket_ids": tickets, "refund": stated[field]});
-        assert_eq!(
-            server.post(path, ann, request).await.error(),
-            "RETURNS_ENDED"
-        );
+        assert_eq!(server.post(path, ann, request).await.error(), "RETURNS_ENDED");
     }
     // The check of the listing has carried the chargeback through all exchanges.
     dates.refund(&last).await;
@@ -218,8 +193,7 @@ async fn a_promo_code_applies_anew_to_another_ticket_type() {
         for (kind, price) in ["Children", "Adults"].into_iter().zip(prices) {
             let id = dates.tickets_of(&order).await.remove(0);
             let ticket = json!({"ticket_id": id, "seat_id": seat, "ticket_type": kind});
-            let request =
-                json!({"tickets": [ticket], "price": {"amount": price}, "method": "cash"});
+            let request = json!({"tickets": [ticket], "price": {"amount": price}, "method": "cash"});
             dates.post(&order, "move", &request).await.expect(200);
         }
     }
@@ -232,7 +206,8 @@ async fn money_of_several_methods_leaves_no_till_without_a_separate_payout() {
         let want = json!({"tickets": [{"count": 1}], "seat_ids": [seat]});
         let old = dates.sell_for_cash(&dates.first, want).await;
         let ticket = json!({"ticket_id": dates.tickets_of(&old).await[0], "seat_id": seat});
-        let request = json!({"event_id": dates.second, "tickets": [ticket], "price": {"amount": 6_000}, "method": method});
+        let request =
+            json!({"event_id": dates.second, "tickets": [ticket], "price": {"amount": 6_000}, "method": method});
         let second = order_id(dates.post(&old, "move", &request).await, 200);
         let third = order_id(dates.seat(&second, &dates.first, &[seat]).await, 200);
         let part = dates.refund(&third).await["parts"][0].take();
@@ -250,10 +225,7 @@ async fn a_class_is_exchanged_and_reseated_as_one_order(placement: Placement) {
             {"name": "Floor", "capacity": 30, "price": 900},
         ]);
     };
-    let (first, second) = (
-        event(&dates.server, hall).await,
-        event(&dates.server, hall).await,
-    );
+    let (first, second) = (event(&dates.server, hall).await, event(&dates.server, hall).await);
     let row = |from: u8| Vec::from_iter((from..from + 28).map(|seat| format!("A-1-{seat}")));
     let want = json!({"tickets": [{"count": 28}], "seat_ids": row(1)});
     let old = dates.sell_for_cash(&first, want).await;
@@ -263,10 +235,7 @@ async fn a_class_is_exchanged_and_reseated_as_one_order(placement: Placement) {
     let refused = dates.seat(&new, &second, &row(1)).await;
     assert_eq!(refused.refused(422, "TOO_MANY_SEATS")["left"], 8);
     let refused = dates.seat(&new, &first, &["A-1-1"; 2]).await;
-    assert_eq!(
-        refused.refused(422, "FIELD_INVALID")["field"],
-        "tickets[1].seat_id"
-    );
+    assert_eq!(refused.refused(422, "FIELD_INVALID")["field"], "tickets[1].seat_id");
 
     let last = order_id(dates.seat(&new, &first, &["Floor"; 28]).await, 200);
     dates.seat(&last, &first, &row(1)).await.expect(200);

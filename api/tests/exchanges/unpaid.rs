@@ -15,24 +15,14 @@ impl Dates {
         let at = text::time(self.server.context.backend.now());
         let scan = json!({"scan_id": text::id(number), "code": code, "at": at, "offline": offline});
         let request = json!({"event_id": event, "door": "North", "scans": [scan]});
-        let answer = self
-            .server
-            .post("/api/v1/gate/scans", &self.olga, request)
-            .await;
+        let answer = self.server.post("/api/v1/gate/scans", &self.olga, request).await;
         answer.expect(200)["results"][0]["result"].take()
     }
 
     /// The number of unpaid tickets that scanners learn with the changes.
     async fn unpaid(&self, event: &str) -> usize {
         let id = text::parse_event(event).expect("an id");
-        let shard = self
-            .server
-            .context
-            .event(id)
-            .expect("the event")
-            .plan
-            .sections[0]
-            .shard;
+        let shard = self.server.context.event(id).expect("the event").plan.sections[0].shard;
         let changes = self
             .get(&format!("gate/changes?event_id={event}&after={shard}-1"))
             .await;
@@ -55,10 +45,7 @@ async fn charged_back_tickets_are_unpaid_until_the_dispute_is_won(placement: Pla
     let (kept, exchanged) = (&dates.tickets[1], &dates.tickets_of(&new).await[0]);
     dates.charge_back().await;
     dates.carry_losses().await;
-    assert_eq!(
-        [dates.unpaid(first).await, dates.unpaid(second).await],
-        [1, 1]
-    );
+    assert_eq!([dates.unpaid(first).await, dates.unpaid(second).await], [1, 1]);
     assert_eq!(dates.scan(second, exchanged, 1, false).await, "unpaid");
     assert_eq!(dates.scan(first, kept, 2, false).await, "unpaid");
     // The steward admits one of them anyway.
@@ -75,10 +62,7 @@ async fn charged_back_tickets_are_unpaid_until_the_dispute_is_won(placement: Pla
 async fn goodwill_and_a_partial_chargeback_leave_tickets_paid() {
     let dates = Dates::new(TestServer::start().await).await;
     dates.server.charge_back(&dates.order, 9_999).await;
-    assert_eq!(
-        dates.scan(&dates.first, &dates.tickets[0], 1, false).await,
-        "admitted"
-    );
+    assert_eq!(dates.scan(&dates.first, &dates.tickets[0], 1, false).await, "admitted");
 
     let dates = Dates::new(TestServer::start().await).await;
     let path = format!("/api/v1/orders/{}/refund", dates.order);
@@ -91,8 +75,5 @@ async fn goodwill_and_a_partial_chargeback_leave_tickets_paid() {
         .send(request.body(all.into()).expect("a request"))
         .await
         .expect(202);
-    assert_eq!(
-        dates.scan(&dates.first, &dates.tickets[0], 1, false).await,
-        "admitted"
-    );
+    assert_eq!(dates.scan(&dates.first, &dates.tickets[0], 1, false).await, "admitted");
 }

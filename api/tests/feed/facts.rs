@@ -53,9 +53,7 @@ async fn bookings_have_the_tickets_postings_and_documents_of_their_order() {
         json!([position, kind, debit, credit, it.amount.0])
     });
     let members = ["position", "kind", "debit", "credit", "amount"];
-    let reported = postings
-        .iter()
-        .map(|it| json!(members.map(|name| &it[name])));
+    let reported = postings.iter().map(|it| json!(members.map(|name| &it[name])));
     assert_eq!(Vec::from_iter(reported), Vec::from_iter(posted));
     assert_eq!(column(&postings, "kind"), ["payment", "refund", "payout"]);
     assert_eq!(postings[0]["ticket_ids"], json!(tickets));
@@ -67,10 +65,7 @@ async fn bookings_have_the_tickets_postings_and_documents_of_their_order() {
             "price": 9000, "discount": 0, "credit": 0, "is_valid": is_valid,
         })
     };
-    assert_eq!(
-        last["items"],
-        json!([item(0, "A-2-1", true), item(1, "A-2-2", false)])
-    );
+    assert_eq!(last["items"], json!([item(0, "A-2-1", true), item(1, "A-2-2", false)]));
     assert_eq!(last["currency"], "EUR");
     let payments = last["payments"].as_array().expect("a list");
     assert_eq!(column(payments, "state"), ["captured", "refunded"]);
@@ -79,10 +74,7 @@ async fn bookings_have_the_tickets_postings_and_documents_of_their_order() {
     let receipts = server.get(&format!("{path}/receipts"), &olga).await;
     let receipts = receipts.expect(200);
     let printed = column(receipts["receipts"].as_array().expect("a list"), "number");
-    let numbers = json!([
-        last["invoices"][0]["number"],
-        last["credit_notes"][0]["number"]
-    ]);
+    let numbers = json!([last["invoices"][0]["number"], last["credit_notes"][0]["number"]]);
     assert_eq!(numbers, json!(printed));
 }
 
@@ -109,12 +101,7 @@ async fn each_change_of_an_event_is_one_fact_of_its_house() {
     let facts = facts(&server, "", &olga).await;
     let summary = |fact: &Value| {
         let event = &fact["event"];
-        json!([
-            fact["type"],
-            event["version"],
-            event["venue"],
-            event["sale"]
-        ])
+        json!([fact["type"], event["version"], event["venue"], event["sale"]])
     };
     let hall = "\"Hall\" 🎫";
     let expected = json!([
@@ -198,10 +185,7 @@ async fn the_table_of_types_has_exactly_the_types_and_members_that_are_sent() {
     let phase = json!({"name": "Presale", "opens_at": text::time(server.backend.now()), "admit_per_minute": 60});
     server.post(&phases, &olga, phase).await.expect(201);
     // It is closed first, which is a change.
-    assert_eq!(
-        server.delete(&format!("{phases}/1"), &olga).await.status,
-        204
-    );
+    assert_eq!(server.delete(&format!("{phases}/1"), &olga).await.status, 204);
 
     let facts = facts(&server, "", &olga).await;
     let mut sent = BTreeMap::<&str, BTreeSet<&str>>::new();

@@ -100,9 +100,7 @@ async fn callers_get_the_facts_of_their_house_or_event_and_operators_get_all() {
         assert!(column(&facts, "type").contains(&"seats_held".to_owned()));
     }
     for token in [&otto, &bound] {
-        get(&server, &of_ball, token)
-            .await
-            .refused(403, "FORBIDDEN");
+        get(&server, &of_ball, token).await.refused(403, "FORBIDDEN");
     }
 
     let created = facts(&server, "types=event_created", &olga).await;
@@ -112,10 +110,7 @@ async fn callers_get_the_facts_of_their_house_or_event_and_operators_get_all() {
         let request = request.header("usher-house", &house).body(Body::empty());
         server.send(request.expect("a request")).await
     };
-    assert_eq!(
-        of_house(&operator).await.expect(200)["facts"],
-        json!(created)
-    );
+    assert_eq!(of_house(&operator).await.expect(200)["facts"], json!(created));
     of_house(&otto).await.refused(404, "HOUSE_UNKNOWN");
 }
 
@@ -158,9 +153,7 @@ async fn pages_of_any_size_have_every_fact_once_and_filters_select_from_them() {
         "wait=31",
         "from=1",
     ] {
-        get(&server, query, &olga)
-            .await
-            .refused(400, "QUERY_INVALID");
+        get(&server, query, &olga).await.refused(400, "QUERY_INVALID");
     }
 }
 
@@ -247,10 +240,7 @@ async fn the_feed_of_a_shard_is_read_by_number_from_the_oldest_kept_change_on() 
     let mut all = Vec::new();
     for shard in 1..=SHARDS {
         let page = read(&format!("shard={shard}")).await.expect(200);
-        assert_eq!(
-            (&page["first"], &page["rebuilt"]),
-            (&json!(1), &json!(false))
-        );
+        assert_eq!((&page["first"], &page["rebuilt"]), (&json!(1), &json!(false)));
         assert_eq!(page["next"], page["end"]);
         assert_eq!(page["facts"][0]["type"], "event_installed");
         all.extend(page["facts"].as_array().expect("facts").iter().cloned());
@@ -258,10 +248,7 @@ async fn the_feed_of_a_shard_is_read_by_number_from_the_oldest_kept_change_on() 
     assert!(column(&all, "event_id").iter().all(|id| *id == event));
     let held = all.iter().find(|fact| fact["type"] == "seats_held");
     let held = held.expect("the seat is held");
-    assert_eq!(
-        (&held["seats"], &held["order_id"]),
-        (&json!(["A-1-2"]), &json!(order))
-    );
+    assert_eq!((&held["seats"], &held["order_id"]), (&json!(["A-1-2"]), &json!(order)));
 
     server.backend.expire_facts(ShardId(1), 2);
     let page = read("shard=1&from=1&limit=1").await.expect(200);

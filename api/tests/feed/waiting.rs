@@ -18,12 +18,7 @@ const PATIENCE: Duration = Duration::from_secs(20);
 
 const STREAM: (&str, &str) = ("accept", "text/event-stream");
 
-async fn open(
-    server: &TestServer,
-    query: &str,
-    token: &str,
-    headers: &[(&str, &str)],
-) -> Response<Body> {
+async fn open(server: &TestServer, query: &str, token: &str, headers: &[(&str, &str)]) -> Response<Body> {
     let mut request = request("GET", &format!("/api/v1/feed?{query}"), token);
     for (name, value) in headers {
         request = request.header(*name, *value);
@@ -35,9 +30,7 @@ async fn open(
 /// The whole body.
 async fn finish(response: Response<Body>) -> String {
     let body = tokio::time::timeout(PATIENCE, response.into_body().collect()).await;
-    let body = body
-        .expect("it ends")
-        .expect("bodies in memory have no errors");
+    let body = body.expect("it ends").expect("bodies in memory have no errors");
     String::from_utf8(body.to_bytes().to_vec()).expect("UTF-8")
 }
 
@@ -46,15 +39,9 @@ async fn receive(stream: &mut Response<Body>, count: usize) -> (Vec<String>, Vec
     let (mut ids, mut facts) = (Vec::new(), Vec::new());
     while facts.len() < count {
         let frame = tokio::time::timeout(PATIENCE, stream.body_mut().frame()).await;
-        let frame = frame
-            .expect("in time")
-            .expect("it is open")
-            .expect("no error");
+        let frame = frame.expect("in time").expect("it is open").expect("no error");
         let text = std::str::from_utf8(frame.data_ref().expect("data")).expect("UTF-8");
-        for (id, data) in text
-            .split("\n\n")
-            .filter_map(|event| event.split_once("\ndata: "))
-        {
+        for (id, data) in text.split("\n\n").filter_map(|event| event.split_once("\ndata: ")) {
             ids.push(id.strip_prefix("id: ").expect("an id").to_owned());
             facts.push(serde_json::from_str(data).expect("JSON"));
         }
@@ -77,16 +64,8 @@ async fn long_polls_end_with_a_fact_or_their_time_and_leave_the_requests_to_buye
     let empty = get(&server, &format!("{query}&wait=1"), &olga).await;
     assert_eq!(empty.header("content-type"), "application/json");
     let empty = empty.expect(200);
-    assert_eq!(
-        json!([empty["facts"], empty["has_more"]]),
-        json!([[], false])
-    );
-    assert!(
-        server
-            .metrics()
-            .await
-            .contains("usher_api_seat_streams 5\n")
-    );
+    assert_eq!(json!([empty["facts"], empty["has_more"]]), json!([[], false]));
+    assert!(server.metrics().await.contains("usher_api_seat_streams 5\n"));
 
     let order = reserve(&server, &event, &["A-2-1"]).await;
     for poll in polls {
@@ -96,12 +75,7 @@ async fn long_polls_end_with_a_fact_or_their_time_and_leave_the_requests_to_buye
         let rest = format!("types=order_opened&cursor={}", string(&page["next"]));
         assert!(facts(&server, &rest, &olga).await.is_empty());
     }
-    assert!(
-        server
-            .metrics()
-            .await
-            .contains("usher_api_seat_streams 0\n")
-    );
+    assert!(server.metrics().await.contains("usher_api_seat_streams 0\n"));
 }
 
 #[tokio::test]

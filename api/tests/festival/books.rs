@@ -44,28 +44,17 @@ fn gross_by_rate(tax: &Value) -> BTreeMap<i64, i64> {
 
 impl Festival {
     async fn read(&self, path: &str) -> Value {
-        self.server
-            .get(&format!("/api/v1{path}"), &self.olga)
-            .await
-            .expect(200)
+        self.server.get(&format!("/api/v1{path}"), &self.olga).await.expect(200)
     }
 
     /// Some columns of a list. `filter` is empty, or begins with an ampersand.
     pub(super) async fn report(&self, name: &str, filter: &str, columns: &[&str]) -> Value {
         let list = self
-            .read(&format!(
-                "/organizer/lists/{name}?events={}{filter}",
-                self.event
-            ))
+            .read(&format!("/organizer/lists/{name}?events={}{filter}", self.event))
             .await;
-        let at = |id: &&str| {
-            items(&list["columns"])
-                .position(|it| it["id"] == *id)
-                .expect(id)
-        };
+        let at = |id: &&str| items(&list["columns"]).position(|it| it["id"] == *id).expect(id);
         let lines = items(&list["lines"]).chain(items(&list["sums"]));
-        let lines =
-            lines.inspect(|line| assert_eq!(items(line).count(), items(&list["columns"]).count()));
+        let lines = lines.inspect(|line| assert_eq!(items(line).count(), items(&list["columns"]).count()));
         lines
             .map(|line| Value::from_iter(columns.iter().map(|id| line[at(id)].clone())))
             .collect()
@@ -135,9 +124,7 @@ async fn an_invoice_names_areas_with_their_days_and_rates_and_never_changes() {
         ]);
         festival.change(json!({"areas": areas})).await.expect(200);
         let name = format!("buyer{rate}");
-        let (later, _) = festival
-            .buy_with_invoice(&name, &[("Lawn", 1), ("Shuttle", 1)])
-            .await;
+        let (later, _) = festival.buy_with_invoice(&name, &[("Lawn", 1), ("Shuttle", 1)]).await;
         assert_eq!(
             festival.last_document(&later).await,
             [(rate, 2800 + 400), (1900, 200)].into()
@@ -155,22 +142,14 @@ async fn an_invoice_names_areas_with_their_days_and_rates_and_never_changes() {
             "the date is that of its day"
         );
     }
-    let parking =
-        json!({"name": "Parking", "kind": "extra", "days": ["Friday"], "tiers": [{"price": 1000}]});
-    festival
-        .change(json!({"areas": [parking]}))
-        .await
-        .expect(200);
+    let parking = json!({"name": "Parking", "kind": "extra", "days": ["Friday"], "tiers": [{"price": 1000}]});
+    festival.change(json!({"areas": [parking]})).await.expect(200);
     assert_eq!(festival.invoice_xml(&order).await, issued);
 
     let refund = json!({"ticket_ids": [festival.ticket_in(&order, "Parking").await]});
     let refunded = festival
         .server
-        .post(
-            &format!("/api/v1/orders/{order}/refund"),
-            &festival.olga,
-            refund,
-        )
+        .post(&format!("/api/v1/orders/{order}/refund"), &festival.olga, refund)
         .await;
     assert!(refunded.status.is_success(), "{refunded:?}");
     assert_eq!(
@@ -187,10 +166,7 @@ async fn an_invoice_names_areas_with_their_days_and_rates_and_never_changes() {
         (1000, 0),
         (1900, 3600),
     ];
-    assert_eq!(
-        gross_by_rate(&statement["currencies"][0]["tax"]),
-        gross.into()
-    );
+    assert_eq!(gross_by_rate(&statement["currencies"][0]["tax"]), gross.into());
 }
 
 #[tokio::test]
@@ -198,22 +174,12 @@ async fn reports_count_a_pass_on_each_day_and_extras_apart() {
     let festival = Festival::new().await;
     let (ann, ben) = (festival.buyer("ann").await, festival.buyer("ben").await);
     festival.buy(&ann, &[("Weekend", 3), ("Parking", 2)]).await;
-    festival
-        .buy(&ben, &[("Friday", 2), ("Weekend – Regular", 1)])
-        .await;
-    festival
-        .buy(&festival.buyer("cleo").await, &[("Donation", 1)])
-        .await;
+    festival.buy(&ben, &[("Friday", 2), ("Weekend – Regular", 1)]).await;
+    festival.buy(&festival.buyer("cleo").await, &[("Donation", 1)]).await;
 
-    let live = festival
-        .read(&format!("/events/{}/live", festival.event))
-        .await;
+    let live = festival.read(&format!("/events/{}/live", festival.event)).await;
     let counts = ["name", "sold", "available", "capacity"];
-    let days = json!([
-        ["Friday", 6, 4, 10],
-        ["Saturday", 4, 6, 10],
-        ["Sunday", 4, 4, 10]
-    ]);
+    let days = json!([["Friday", 6, 4, 10], ["Saturday", 4, 6, 10], ["Sunday", 4, 4, 10]]);
     assert_eq!(table(&live["event_days"], &counts), days);
     let areas = json!([
         ["Friday", 2, 4, 6],
@@ -229,14 +195,9 @@ async fn reports_count_a_pass_on_each_day_and_extras_apart() {
         table(&live["extras"], &counts[..2]),
         json!([["Camping", 0], ["Parking", 2], ["Donation", 1]])
     );
+    assert_eq!([&live["counts"]["sold"], &live["counts"]["available"]], [6, 10]);
     assert_eq!(
-        [&live["counts"]["sold"], &live["counts"]["available"]],
-        [6, 10]
-    );
-    assert_eq!(
-        items(&live["days"])
-            .filter_map(|it| it["sold"].as_u64())
-            .sum::<u64>(),
+        items(&live["days"]).filter_map(|it| it["sold"].as_u64()).sum::<u64>(),
         6
     );
     assert_eq!(live["income"], 3 * 9900 + 2000 + 2 * 5000 + 12900 + 500);
@@ -259,10 +220,7 @@ async fn reports_count_a_pass_on_each_day_and_extras_apart() {
     assert_eq!(sales, expected);
     let orders = festival.report("orders", "", &["tickets", "extras"]).await;
     assert_eq!(items(&orders).last(), Some(&json!([6, 3])));
-    for (filter, area, count) in [
-        ("&category=Weekend", "Weekend", 4),
-        ("&category=Parking", "Parking", 2),
-    ] {
+    for (filter, area, count) in [("&category=Weekend", "Weekend", 4), ("&category=Parking", "Parking", 2)] {
         assert_eq!(
             festival.report("attendees", filter, &["area"]).await,
             json!(vec![[area]; count])
@@ -276,11 +234,7 @@ async fn reports_count_a_pass_on_each_day_and_extras_apart() {
     let letter = json!({"events": [festival.event], "subject": "Rain", "text": "Bring boots."});
     let checked = festival
         .server
-        .post(
-            "/api/v1/organizer/letters?check=true",
-            &festival.olga,
-            letter,
-        )
+        .post("/api/v1/organizer/letters?check=true", &festival.olga, letter)
         .await;
     assert_eq!(checked.expect(200)["people"], 2, "a donor is no guest");
 }
@@ -296,8 +250,7 @@ async fn a_stream_with_a_snapshot_opens_right_after_an_area_was_added() {
         festival.server.stream(stream).await
     };
     let _first = open().await;
-    let shuttle =
-        json!({"name": "Shuttle", "kind": "extra", "capacity": 7, "tiers": [{"price": 400}]});
+    let shuttle = json!({"name": "Shuttle", "kind": "extra", "capacity": 7, "tiers": [{"price": 400}]});
     let changed = festival.change(json!({"areas": [shuttle]})).await;
     changed.expect(200);
     let second = open().await;
@@ -321,34 +274,20 @@ async fn the_feed_and_an_open_stream_name_an_area_that_was_added() {
         .server
         .stream(stream.body(axum::body::Body::empty()).expect("a request"))
         .await;
-    let shuttle =
-        json!({"name": "Shuttle", "kind": "extra", "capacity": 7, "tiers": [{"price": 400}]});
+    let shuttle = json!({"name": "Shuttle", "kind": "extra", "capacity": 7, "tiers": [{"price": 400}]});
+    festival.change(json!({"areas": [shuttle]})).await.expect(200);
     festival
-        .change(json!({"areas": [shuttle]}))
-        .await
-        .expect(200);
-    festival
-        .buy(
-            &festival.buyer("ann").await,
-            &[("Weekend", 1), ("Shuttle", 1)],
-        )
+        .buy(&festival.buyer("ann").await, &[("Weekend", 1), ("Shuttle", 1)])
         .await;
     let mut frames = stream.into_body().into_data_stream();
     loop {
-        let frame = frames
-            .next()
-            .await
-            .expect("an open stream")
-            .expect("a frame");
+        let frame = frames.next().await.expect("an open stream").expect("a frame");
         let frame = String::from_utf8_lossy(&frame).into_owned();
         assert!(!frame.contains(r#""section":"""#), "{frame}");
         if frame.contains(r#""section":"Shuttle""#) {
             break;
         }
-        assert!(
-            !frame.contains("keep-alive"),
-            "the stream lacks the new area"
-        );
+        assert!(!frame.contains("keep-alive"), "the stream lacks the new area");
     }
 
     let feed = festival.read("/feed").await;
@@ -357,23 +296,14 @@ async fn the_feed_and_an_open_stream_name_an_area_that_was_added() {
         of_type("event_changed").count() >= 2,
         "the opening and the new area are ordinary changes"
     );
-    let sold = of_type("seats_sold").map(|it| {
-        json!([
-            it["section"],
-            it["places"],
-            items(&it["ticket_ids"]).count()
-        ])
-    });
+    let sold = of_type("seats_sold").map(|it| json!([it["section"], it["places"], items(&it["ticket_ids"]).count()]));
     assert_eq!(
         Value::from_iter(sold),
         json!([["Weekend", 1, 1], ["Shuttle", 1, 1]]),
         "extras have ticket facts"
     );
     let booking = items(&feed["facts"]).find_map(|it| it.get("booking").filter(|it| !it.is_null()));
-    let booked = table(
-        &booking.expect("a booking")["items"],
-        &["section", "ticket_type"],
-    );
+    let booked = table(&booking.expect("a booking")["items"], &["section", "ticket_type"]);
     assert_eq!(booked, json!([["Weekend", "Adult"], ["Shuttle", null]]));
 }
 
@@ -388,11 +318,7 @@ async fn the_archive_keeps_areas_days_and_extras_and_a_restore_recomputes_the_po
         let view = festival.view().await;
         let parts = ["areas", "days", "sections", "counts"].map(|it| view[it].clone());
         let sales = festival
-            .report(
-                "sales",
-                "",
-                &["area", "kind", "tickets", "extras", "amount"],
-            )
+            .report("sales", "", &["area", "kind", "tickets", "extras", "amount"])
             .await;
         (parts, sales, festival.invoice_xml(&order).await)
     };
@@ -400,10 +326,7 @@ async fn the_archive_keeps_areas_days_and_extras_and_a_restore_recomputes_the_po
     festival.server.archive(&festival.event).await;
     assert_eq!(read().await, before);
     assert_eq!(
-        [
-            festival.remaining("Friday").await,
-            festival.remaining("Parking").await
-        ],
+        [festival.remaining("Friday").await, festival.remaining("Parking").await],
         [7, 19]
     );
 
@@ -412,18 +335,11 @@ async fn the_archive_keeps_areas_days_and_extras_and_a_restore_recomputes_the_po
     let refund = json!({"ticket_ids": [festival.ticket_in(&order, "Weekend").await]});
     let refunded = festival
         .server
-        .post(
-            &format!("/api/v1/orders/{order}/refund"),
-            &festival.olga,
-            refund,
-        )
+        .post(&format!("/api/v1/orders/{order}/refund"), &festival.olga, refund)
         .await;
     assert!(refunded.status.is_success(), "{refunded:?}");
     assert_eq!(
-        [
-            festival.remaining("Friday").await,
-            festival.remaining("Saturday").await
-        ],
+        [festival.remaining("Friday").await, festival.remaining("Saturday").await],
         [8, 9]
     );
 }

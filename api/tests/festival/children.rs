@@ -25,16 +25,9 @@ impl Family {
         let order = festival.reserve(&ann, &[("Lawn", 3)]).await.expect(201);
         let types = festival.set_types(&ann, &order, &["Adult", "Adult", "Child"]);
         types.await.expect(200);
-        let mut paid = festival
-            .pay(&ann, &id(&order, "order_id"))
-            .await
-            .expect(200);
+        let mut paid = festival.pay(&ann, &id(&order, "order_id")).await.expect(200);
         let tickets = serde_json::from_value(paid["ticket_ids"].take()).expect("ids");
-        Self {
-            festival,
-            ann,
-            tickets,
-        }
+        Self { festival, ann, tickets }
     }
 
     /// Sends Ann's request with the tickets that have these indexes.
@@ -50,19 +43,14 @@ impl Family {
     }
 
     async fn give_up(&self, route: &str, tickets: &[usize], amount: u64) -> Answer {
-        self.post(route, tickets, json!({"refund": {"amount": amount}}))
-            .await
+        self.post(route, tickets, json!({"refund": {"amount": amount}})).await
     }
 
     async fn accept(&self, tickets: &[usize]) -> Answer {
-        let tickets = tickets
-            .iter()
-            .map(|it| json!({"ticket_id": self.tickets[*it]}));
+        let tickets = tickets.iter().map(|it| json!({"ticket_id": self.tickets[*it]}));
         let request = json!({"tickets": tickets.collect::<Value>()});
         let (server, ben) = (&self.festival.server, self.festival.buyer("ben").await);
-        server
-            .post("/api/v1/ticket-offers/accept", &ben, request)
-            .await
+        server.post("/api/v1/ticket-offers/accept", &ben, request).await
     }
 }
 

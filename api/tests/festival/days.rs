@@ -19,14 +19,9 @@ impl Festival {
     pub(super) async fn scanner(&self, door: &str) -> String {
         let setup = self
             .server
-            .post(
-                &self.path("/gate/setups"),
-                &self.olga,
-                json!({"door": door}),
-            )
+            .post(&self.path("/gate/setups"), &self.olga, json!({"door": door}))
             .await;
-        let request =
-            json!({"setup_code": setup.expect(201)["setup_code"], "device": "7a".repeat(32)});
+        let request = json!({"setup_code": setup.expect(201)["setup_code"], "device": "7a".repeat(32)});
         let device = self.server.post("/api/v1/gate/devices", "", request).await;
         id(&device.expect(201), "token")
     }
@@ -51,11 +46,7 @@ impl Festival {
 
     /// Tickets, missing ones and people inside, for each day.
     async fn attendance(&self) -> Value {
-        let all = self
-            .server
-            .get(&self.path("/attendance"), &self.olga)
-            .await
-            .expect(200);
+        let all = self.server.get(&self.path("/attendance"), &self.olga).await.expect(200);
         let days = all["days"].as_array().expect("days").iter();
         days.map(|day| json!([day["tickets"], day["missing"], day["people_in"]]))
             .collect()
@@ -70,10 +61,7 @@ async fn a_pass_admits_once_a_day_and_an_extra_only_at_its_door() {
         it["about"]["re_entry"] = true.into();
     })
     .await;
-    let (main, passes) = (
-        festival.scanner("Main").await,
-        festival.scanner("Passes").await,
-    );
+    let (main, passes) = (festival.scanner("Main").await, festival.scanner("Passes").await);
     let car_park = festival.scanner("Car park").await;
     let list = festival.server.get("/api/v1/gate/tickets", &main).await;
     let cursor = id(&list.expect(200), "cursor");
@@ -114,53 +102,32 @@ async fn a_pass_admits_once_a_day_and_an_extra_only_at_its_door() {
         json!(["no_admission", ["Car park"]])
     );
     let extra = festival.scan(&car_park, 6, parking, Value::Null).await;
+    assert_eq!(json!([extra["result"], extra["extra"]]), json!(["admitted", "Parking"]));
+    assert_eq!(festival.attendance().await, json!([[4, 3, 1], [5, 5, 0], [4, 4, 0]]));
     assert_eq!(
-        json!([extra["result"], extra["extra"]]),
-        json!(["admitted", "Parking"])
-    );
-    assert_eq!(
-        festival.attendance().await,
-        json!([[4, 3, 1], [5, 5, 0], [4, 4, 0]])
-    );
-    assert_eq!(
-        festival
-            .ticket(&id(pass, "ticket_id"), &festival.olga)
-            .await["status"],
+        festival.ticket(&id(pass, "ticket_id"), &festival.olga).await["status"],
         "used"
     );
 
     // The day lasts 14 hours, and re-entry is possible until its end.
     festival.advance_hours(12).await;
     let exit = json!({"kind": "exit"});
-    assert_eq!(
-        festival.scan(&main, 7, pass, exit.clone()).await["result"],
-        "left"
-    );
+    assert_eq!(festival.scan(&main, 7, pass, exit.clone()).await["result"], "left");
     assert_eq!(festival.enter(&main, 8, pass).await, "admitted");
 
     // Saturday. The holder has not scanned out, and the scanner's clock still shows Friday.
     festival.advance_hours(12).await;
     let slow = json!({"at": festival.at_hour(101)});
-    assert_eq!(
-        festival.scan(&main, 9, pass, slow).await["result"],
-        "admitted"
-    );
+    assert_eq!(festival.scan(&main, 9, pass, slow).await["result"], "admitted");
     assert_eq!(festival.enter(&passes, 10, pass).await, "already_in");
-    assert_eq!(
-        festival.enter(&passes, 2, pass).await,
-        "admitted",
-        "a repetition"
-    );
+    assert_eq!(festival.enter(&passes, 2, pass).await, "admitted", "a repetition");
     assert_eq!(festival.enter(&passes, 11, saturday).await, "wrong_door");
 
     // On Sunday, a door reports what it has decided on Saturday.
     festival.advance_hours(24).await;
     let offline = json!({"offline": true, "at": festival.at_hour(137)});
     let clash = festival.scan(&passes, 12, pass, offline.clone()).await;
-    assert_eq!(
-        json!([clash["result"], clash["first_door"]]),
-        json!(["clash", "Main"])
-    );
+    assert_eq!(json!([clash["result"], clash["first_door"]]), json!(["clash", "Main"]));
     assert_eq!(
         festival.scan(&passes, 13, saturday, offline).await["result"],
         "admitted"
@@ -168,39 +135,22 @@ async fn a_pass_admits_once_a_day_and_an_extra_only_at_its_door() {
     assert_eq!(festival.enter(&main, 14, saturday).await, "wrong_day");
     assert_eq!(festival.enter(&main, 15, pass).await, "admitted");
     let undo = json!({"kind": "undo", "undoes": text::id(13)});
-    assert_eq!(
-        festival.scan(&main, 16, saturday, undo).await["result"],
-        "undone"
-    );
+    assert_eq!(festival.scan(&main, 16, saturday, undo).await["result"], "undone");
     assert_eq!(festival.scan(&main, 17, pass, exit).await["result"], "left");
-    assert_eq!(
-        festival.attendance().await,
-        json!([[4, 3, 1], [5, 4, 2], [4, 3, 0]])
-    );
+    assert_eq!(festival.attendance().await, json!([[4, 3, 1], [5, 4, 2], [4, 3, 0]]));
 
-    let list = festival
-        .server
-        .get("/api/v1/gate/tickets", &main)
-        .await
-        .expect(200);
+    let list = festival.server.get("/api/v1/gate/tickets", &main).await.expect(200);
     let states = list["states"].as_array().expect("states").iter();
     let mut states: Vec<_> = states
         .map(|it| format!("{} {}", it[2], it[1]).replace('"', ""))
         .collect();
     states.sort();
-    assert_eq!(
-        states,
-        ["Car park used", "Main left", "Main used", "Passes used"]
-    );
+    assert_eq!(states, ["Car park used", "Main left", "Main used", "Passes used"]);
     assert_eq!(list["count"], 6);
     for (query, count) in [("", 5), ("?day=Friday", 4), ("?day=Saturday", 5)] {
         let path = festival.path(&format!("/attendees{query}"));
         let list = festival.server.get(&path, &festival.olga).await.expect(200);
-        assert_eq!(
-            list["attendees"].as_array().map(Vec::len),
-            Some(count),
-            "{query}"
-        );
+        assert_eq!(list["attendees"].as_array().map(Vec::len), Some(count), "{query}");
     }
     let path = festival.path("/attendees?day=Monday");
     assert_eq!(
@@ -225,18 +175,12 @@ async fn documents_name_the_days_of_their_tickets_and_a_donation_has_none() {
     assert_eq!(of("extra")["area"], "Parking");
     let donation = of("donation");
     assert_eq!(
-        [
-            &donation["code"],
-            &donation["short_code"],
-            &donation["token"]
-        ],
+        [&donation["code"], &donation["short_code"], &donation["token"]],
         ["", "", ""]
     );
 
     let [start, end] = [124, 138].map(|hour| festival.began.plus_ms(hour * HOUR_MS));
-    let calendar = server
-        .get(&format!("/api/v1/orders/{order}/event.ics"), &ann)
-        .await;
+    let calendar = server.get(&format!("/api/v1/orders/{order}/event.ics"), &ann).await;
     let calendar = String::from_utf8_lossy(&calendar.bytes).into_owned();
     let [from, until] = [start, end].map(|at| calendar_time(at.0));
     assert!(
@@ -254,11 +198,7 @@ async fn documents_name_the_days_of_their_tickets_and_a_donation_has_none() {
     ] {
         assert!(mail.contains(part), "{part}: {mail}");
     }
-    for part in [
-        &*date(festival.began.plus_ms(100 * HOUR_MS)),
-        "Block",
-        "Donation",
-    ] {
+    for part in [&*date(festival.began.plus_ms(100 * HOUR_MS)), "Block", "Donation"] {
         assert!(!mail.contains(part), "{part}: {mail}");
     }
 
@@ -283,10 +223,7 @@ async fn imported_tickets_take_places_of_their_days_and_admit_only_then() {
         let path = festival.path("/imported-tickets");
         let answer = festival.server.post(&path, &festival.olga, list).await;
         assert_eq!(answer.expect(201)["valid"], 2);
-        [
-            festival.remaining("Friday").await,
-            festival.remaining("Saturday").await,
-        ]
+        [festival.remaining("Friday").await, festival.remaining("Saturday").await]
     };
     assert_eq!(import(["Friday", "Weekend"]).await, [8, 9]);
     assert_eq!(import(["Saturday", "Weekend"]).await, [9, 8]);

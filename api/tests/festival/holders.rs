@@ -13,18 +13,12 @@ use crate::tours::{HOUR_MS, id};
 
 async fn offer(festival: &Festival, holder: &str, ticket: &str, to: &str) -> Answer {
     let offer = json!({"ticket_ids": [ticket], "email": format!("{to}@example.org")});
-    festival
-        .server
-        .post("/api/v1/ticket-offers", holder, offer)
-        .await
+    festival.server.post("/api/v1/ticket-offers", holder, offer).await
 }
 
 async fn transfer(festival: &Festival, holder: &str, ticket: &str, to: &str) {
     offer(festival, holder, ticket, to).await.expect(204);
-    let (recipient, accept) = (
-        festival.buyer(to).await,
-        json!({"tickets": [{"ticket_id": ticket}]}),
-    );
+    let (recipient, accept) = (festival.buyer(to).await, json!({"tickets": [{"ticket_id": ticket}]}));
     festival
         .server
         .post("/api/v1/ticket-offers/accept", &recipient, accept)
@@ -41,9 +35,7 @@ async fn a_pass_is_transferred_until_its_first_entry_and_extras_separately() {
         .await;
     let cem = festival.buyer("cem").await;
     let (_, saturday) = festival.buy(&cem, &[("Saturday", 6)]).await;
-    offer(&festival, &cem, &saturday[0], "dan")
-        .await
-        .expect(204);
+    offer(&festival, &cem, &saturday[0], "dan").await.expect(204);
     let mail = mail_to(&festival.server, "dan@example.org", "Lakeside").await;
     let names = |hour: u64| {
         let start = LocalTime::new(festival.began.plus_ms(hour * HOUR_MS), "Europe/Berlin");
@@ -63,14 +55,11 @@ async fn a_pass_is_transferred_until_its_first_entry_and_extras_separately() {
         .get(&format!("/api/v1/tickets/{}", tickets[1]), &ann)
         .await
         .expect(200);
-    let scan = json!({"scan_id": "00000000-0000-7000-8000-000000000001", "code": pass["code"], "at": festival.at_hour(101)});
+    let scan =
+        json!({"scan_id": "00000000-0000-7000-8000-000000000001", "code": pass["code"], "at": festival.at_hour(101)});
     let scans = json!({"event_id": festival.event, "door": "North", "scans": [scan]});
     let scanned = server
-        .post(
-            "/api/v1/gate/scans",
-            &server.token("gate", "gate").await,
-            scans,
-        )
+        .post("/api/v1/gate/scans", &server.token("gate", "gate").await, scans)
         .await;
     assert_eq!(scanned.expect(200)["results"][0]["result"], "admitted");
     offer(&festival, &ann, &tickets[1], "ben")
@@ -85,10 +74,7 @@ async fn tickets_in_pools_and_extras_are_returned_instead_of_resold() {
     let (server, ann) = (&festival.server, festival.buyer("ann").await);
     let (_, tickets) = festival.buy(&ann, &[("Weekend", 3), ("Parking", 1)]).await;
     for (ticket, price) in [(&tickets[0], 9_900), (&tickets[3], 1_000)] {
-        let view = server
-            .get(&format!("/api/v1/tickets/{ticket}"), &ann)
-            .await
-            .expect(200);
+        let view = server.get(&format!("/api/v1/tickets/{ticket}"), &ann).await.expect(200);
         assert_eq!(
             (&view["resale_refund"], &view["refund"]["amount"]),
             (&Value::Null, &json!(price))
@@ -107,24 +93,15 @@ async fn tickets_in_pools_and_extras_are_returned_instead_of_resold() {
         .await
         .refused(409, "EXTRAS_REMAIN");
     assert_eq!(festival.remaining("Weekend").await, 0);
-    festival
-        .give_back(&ann, &tickets[..2], 19_800)
-        .await
-        .expect(202);
+    festival.give_back(&ann, &tickets[..2], 19_800).await.expect(202);
     festival.wait_for_remaining("Weekend", 2).await;
     assert_eq!(
-        [
-            festival.remaining("Friday").await,
-            festival.remaining("Saturday").await
-        ],
+        [festival.remaining("Friday").await, festival.remaining("Saturday").await],
         [9, 9]
     );
     assert_eq!(festival.view().await["sections"][2]["available"], 2);
     festival.give_back(&ann, &camping, 1_500).await.expect(202);
-    festival
-        .give_back(&ann, &tickets[2..3], 9_900)
-        .await
-        .expect(202);
+    festival.give_back(&ann, &tickets[2..3], 9_900).await.expect(202);
 }
 
 #[tokio::test]
@@ -146,9 +123,7 @@ async fn the_waiting_list_gets_a_shared_place_once_in_the_cheapest_open_tier() {
         festival.buyer("cem").await,
         festival.buyer("dan").await,
     ];
-    let (_, tickets) = festival
-        .buy(&ann, &[("Weekend", 3), ("Weekend – Late", 1)])
-        .await;
+    let (_, tickets) = festival.buy(&ann, &[("Weekend", 3), ("Weekend – Late", 1)]).await;
     let path = festival.path("/standby");
     let list = server.get(&path, "").await.expect(200);
     assert_eq!(
@@ -171,23 +146,16 @@ async fn the_waiting_list_gets_a_shared_place_once_in_the_cheapest_open_tier() {
     base::events::wait_until_installed(
         &server.context,
         event,
-        festival.view().await["version"]
-            .as_u64()
-            .expect("a version"),
+        festival.view().await["version"].as_u64().expect("a version"),
     )
     .await;
-    festival
-        .give_back(&ann, &tickets[3..], 14_900)
-        .await
-        .expect(202);
+    festival.give_back(&ann, &tickets[3..], 14_900).await.expect(202);
     festival.wait_for_remaining("Crew", 1).await;
     let counts = festival.view().await["counts"].take();
     assert_eq!([&counts["available"], &counts["sold"]], [0, 3]);
     // Friday and Saturday, or one pass.
     assert!(
-        counts["held"]
-            .as_u64()
-            .is_some_and(|it| (1..=2).contains(&it)),
+        counts["held"].as_u64().is_some_and(|it| (1..=2).contains(&it)),
         "{counts}"
     );
     for area in ["Friday", "Weekend – Regular", "Guests"] {
@@ -200,23 +168,12 @@ async fn the_waiting_list_gets_a_shared_place_once_in_the_cheapest_open_tier() {
     process_standby_list(&server.context, event)
         .await
         .expect("the cluster works");
-    let entry = async |buyer: &str| {
-        server.get("/api/v1/standby", buyer).await.expect(200)["entries"][0].take()
-    };
+    let entry = async |buyer: &str| server.get("/api/v1/standby", buyer).await.expect(200)["entries"][0].take();
     let (first, second) = (entry(&ben).await, entry(&cem).await);
-    assert_eq!(
-        [&first["status"], &second["status"]],
-        ["offered", "waiting"]
-    );
+    assert_eq!([&first["status"], &second["status"]], ["offered", "waiting"]);
     let order = server
         .get(&format!("/api/v1/orders/{}", id(&first, "order_id")), &ben)
         .await;
-    assert_eq!(
-        order.expect(200)["seats"][0]["section"],
-        "Weekend – Regular"
-    );
-    festival
-        .pay(&ben, &id(&first, "order_id"))
-        .await
-        .expect(200);
+    assert_eq!(order.expect(200)["seats"][0]["section"], "Weekend – Regular");
+    festival.pay(&ben, &id(&first, "order_id")).await.expect(200);
 }

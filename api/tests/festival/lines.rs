@@ -23,10 +23,7 @@ impl Festival {
     async fn group(&self, section: &str, tickets: Value) -> Value {
         let request = json!({"name": "School", "until": self.at_hour(24), "sections": [section], "tickets": tickets});
         let path = self.path("/reservations");
-        self.server
-            .post(&path, &self.olga, request)
-            .await
-            .expect(201)
+        self.server.post(&path, &self.olga, request).await.expect(201)
     }
 
     async fn edit(&self, clerk: &str, order: &Value, change: Value) -> Answer {
@@ -63,10 +60,7 @@ async fn extras_stay_extras_through_every_change_of_a_reservation() {
         (json!({"event_id": larger_steps.await}), "SECTION_UNKNOWN"),
         (json!({"sections": ["Camping"]}), "FIELD_INVALID"),
         (json!({"tickets": [{"count": 60}]}), "TOO_MANY_SEATS"),
-        (
-            json!({"event_id": without_parking.await}),
-            "SECTION_UNKNOWN",
-        ),
+        (json!({"event_id": without_parking.await}), "SECTION_UNKNOWN"),
     ];
     for (change, error) in refusals {
         assert_eq!(festival.edit(olga, &order, change).await.error(), error);
@@ -82,15 +76,9 @@ async fn extras_stay_extras_through_every_change_of_a_reservation() {
         assert_eq!(festival.lines(&order).await, expected);
     }
     assert_eq!(order["tickets"][0]["count"], 1);
-    assert_eq!(
-        order["extras"][1],
-        json!({"section": "Donation", "count": 4})
-    );
+    assert_eq!(order["extras"][1], json!({"section": "Donation", "count": 4}));
     let alone = festival.edit(olga, &order, json!({"without_extras": true}));
-    assert_eq!(
-        festival.lines(&alone.await.expect(200)).await,
-        "1 Saturday Adult 6000"
-    );
+    assert_eq!(festival.lines(&alone.await.expect(200)).await, "1 Saturday Adult 6000");
 
     let parking = festival.held(&[("Parking", 2)], &[]).await;
     let ticket = festival.edit(olga, &parking, json!({"sections": ["Friday"]}));
@@ -108,10 +96,7 @@ async fn a_ticket_keeps_its_day_when_another_one_is_removed() {
     let more = festival.edit(&festival.olga, &order, json!({"tickets": [{"count": 4}]}));
     assert_eq!(more.await.refused(422, "FIELD_INVALID")["reason"], "mixed");
     let adults = json!({"tickets": [{"ticket_type": "Adult", "count": 2}]});
-    let order = festival
-        .edit(&festival.olga, &order, adults)
-        .await
-        .expect(200);
+    let order = festival.edit(&festival.olga, &order, adults).await.expect(200);
     assert_eq!(
         festival.lines(&order).await,
         "1 Friday Adult 5000, 1 Saturday Adult 6000"
@@ -134,10 +119,7 @@ async fn a_renewal_has_the_agreed_tier_or_is_refused_with_the_new_price() {
     let renewed = festival.edit(olga, &regular, renewal.clone()).await;
     assert_eq!(renewed.expect(200)["price"]["amount"], 2 * 12_900);
     let refused = festival.edit(olga, &early, renewal.clone()).await;
-    assert_eq!(
-        refused.refused(409, "SEAT_TAKEN")["next_tier"]["price"],
-        14_900
-    );
+    assert_eq!(refused.refused(409, "SEAT_TAKEN")["next_tier"]["price"], 14_900);
     renewal["sections"] = json!(["Weekend"]);
     let renewed = festival.edit(olga, &early, renewal).await;
     assert_eq!(renewed.expect(200)["price"]["amount"], 2 * 14_900);
@@ -161,13 +143,11 @@ async fn a_waived_difference_does_not_make_a_ticket_complimentary() {
         let ticket = json!({"ticket_id": paid.expect(200)["ticket_ids"][0], "section": "Friday"});
         let request = json!({"event_id": other, "tickets": [ticket]});
         let path = format!("{ORDERS}/{order}/move");
-        let new = id(
-            &server.post(&path, olga, request).await.expect(200),
-            "order_id",
-        );
+        let new = id(&server.post(&path, olga, request).await.expect(200), "order_id");
 
         let shown = server.get(&format!("/api/v1/orders/{new}"), olga).await;
-        let ticket = json!({"ticket_id": shown.expect(200)["ticket_ids"][0], "section": "Friday", "ticket_type": "Adult"});
+        let ticket =
+            json!({"ticket_id": shown.expect(200)["ticket_ids"][0], "section": "Friday", "ticket_type": "Adult"});
         let path = format!("{ORDERS}/{new}/move?check=true");
         let checked = server.post(&path, olga, json!({"tickets": [ticket]})).await;
         assert_eq!(checked.expect(200)["after"]["amount"], as_adult);
@@ -182,9 +162,7 @@ async fn a_cashier_cannot_make_complimentary_tickets_worth_more() {
     invite(server, olga, "cleo@example.org", "cashier").await;
     let cleo = organizer(server, "cleo@example.org").await;
     let free = |kind: &str| json!({"ticket_type": kind, "count": 1, "complimentary": true});
-    let order = festival
-        .group("Saturday", json!([free("Adult"), free("Child")]))
-        .await;
+    let order = festival.group("Saturday", json!([free("Adult"), free("Child")])).await;
     for change in [
         json!({"event_id": festival.other_date(|_| ()).await}),
         json!({"sections": ["Weekend"]}),
@@ -201,10 +179,7 @@ async fn a_cashier_cannot_make_complimentary_tickets_worth_more() {
     let cheaper = json!({"sections": ["Friday"], "tickets": tickets});
     let changed = festival.edit(&cleo, &order, cheaper).await.expect(200);
     let paying = json!({"ticket_type": "Adult", "count": 1, "complimentary": false});
-    assert_eq!(
-        changed["tickets"],
-        json!([paying, free("Adult"), free("Child")])
-    );
+    assert_eq!(changed["tickets"], json!([paying, free("Adult"), free("Child")]));
 }
 
 #[tokio::test]
@@ -221,10 +196,7 @@ async fn a_hold_gets_the_ticket_types_that_it_names_or_is_not_made() {
         (children("Saturday", "Child", 1), "FIELD_INVALID"),
         (children("Parking", "Child", 1), "FIELD_INVALID"),
     ] {
-        assert_eq!(
-            festival.reserve_with(&ann, &places, types).await.error(),
-            error
-        );
+        assert_eq!(festival.reserve_with(&ann, &places, types).await.error(), error);
     }
     assert_eq!(festival.view().await["counts"]["held"], 0);
 
@@ -249,12 +221,7 @@ async fn tickets_keep_their_types_and_promo_code_when_the_counter_adds_an_extra(
     let order = festival.held(&[("Friday", 2)], &["Adult", "Child"]).await;
     let voucher = json!({"name": "Friends", "code": "FRIENDS", "discount": {"amount": 2000}});
     festival.add_voucher(voucher).await.expect(201);
-    let code = festival.post_to(
-        &festival.olga,
-        &order,
-        "voucher",
-        json!({"code": "FRIENDS"}),
-    );
+    let code = festival.post_to(&festival.olga, &order, "voucher", json!({"code": "FRIENDS"}));
     code.await.expect(200);
     let mut want = festival.want(&[("Friday", 2), ("Parking", 1)]);
     want["replaces"] = order["order_id"].clone();

@@ -114,20 +114,14 @@ impl Festival {
     }
 
     pub async fn view(&self) -> Value {
-        self.server
-            .get(&self.path(""), &self.olga)
-            .await
-            .expect(200)
+        self.server.get(&self.path(""), &self.olga).await.expect(200)
     }
 
     /// The places that a section's quantity and the shared capacities allow.
     pub async fn remaining(&self, section: &str) -> Value {
         let view = self.view().await;
         let mut sections = view["sections"].as_array().expect("sections").iter();
-        sections
-            .find(|it| it["name"] == section)
-            .expect("a section")["area"]["remaining"]
-            .clone()
+        sections.find(|it| it["name"] == section).expect("a section")["area"]["remaining"].clone()
     }
 
     pub async fn change(&self, change: Value) -> Answer {
@@ -182,9 +176,7 @@ impl Festival {
     }
 
     pub async fn add_voucher(&self, voucher: Value) -> Answer {
-        self.server
-            .post(&self.path("/vouchers"), &self.olga, voucher)
-            .await
+        self.server.post(&self.path("/vouchers"), &self.olga, voucher).await
     }
 
     pub async fn give_back(&self, holder: &str, tickets: &[String], refund: u64) -> Answer {

@@ -10,11 +10,8 @@ use crate::tours::id;
 async fn the_box_office_sells_the_present_tier_of_every_area_that_is_not_closed() {
     let festival = Festival::new().await;
     let (server, olga) = (&festival.server, &festival.olga);
-    let counter =
-        async |places: &[(&str, u8)]| server.post(ORDERS, olga, festival.want(places)).await;
-    let first = counter(&[("Weekend", 2), ("Crew", 1), ("Guests", 1)])
-        .await
-        .expect(201);
+    let counter = async |places: &[(&str, u8)]| server.post(ORDERS, olga, festival.want(places)).await;
+    let first = counter(&[("Weekend", 2), ("Crew", 1), ("Guests", 1)]).await.expect(201);
     assert_eq!(first["price"]["amount"], 2 * 9_900 + 2_000);
     assert_eq!(
         counter(&[("Weekend", 2)]).await.expect(201)["seats"][0]["section"],
@@ -30,16 +27,10 @@ async fn the_box_office_sells_the_present_tier_of_every_area_that_is_not_closed(
     let tickets = |adults: u8, children: u8| json!([{"ticket_type": "Adult", "count": adults}, {"ticket_type": "Child", "count": children}]);
     let reserve = async |area: &str, tickets: Value| {
         let request = json!({"name": "School", "until": festival.at_hour(24), "sections": [area], "tickets": tickets});
-        server
-            .post(&festival.path("/reservations"), olga, request)
-            .await
+        server.post(&festival.path("/reservations"), olga, request).await
     };
-    reserve("Saturday", tickets(0, 1))
-        .await
-        .refused(409, "ADULT_NEEDED");
-    reserve("Crew", tickets(1, 1))
-        .await
-        .refused(422, "FIELD_INVALID");
+    reserve("Saturday", tickets(0, 1)).await.refused(409, "ADULT_NEEDED");
+    reserve("Crew", tickets(1, 1)).await.refused(422, "FIELD_INVALID");
     let group = reserve("Weekend", tickets(1, 0)).await.expect(201);
     let resize = async |group: &Value, tickets: Value| {
         let path = format!("{ORDERS}/{}/reservation", id(group, "order_id"));
@@ -50,16 +41,9 @@ async fn the_box_office_sells_the_present_tier_of_every_area_that_is_not_closed(
 
     let mut weekend = festival.request()["areas"][2].take();
     weekend["audience"] = json!("closed");
-    festival
-        .change(json!({"areas": [weekend]}))
-        .await
-        .expect(200);
-    counter(&[("Weekend – Late", 1)])
-        .await
-        .refused(409, "AREA_NOT_ON_SALE");
-    resize(&group, tickets(3, 0))
-        .await
-        .refused(409, "AREA_NOT_ON_SALE");
+    festival.change(json!({"areas": [weekend]})).await.expect(200);
+    counter(&[("Weekend – Late", 1)]).await.refused(409, "AREA_NOT_ON_SALE");
+    resize(&group, tickets(3, 0)).await.refused(409, "AREA_NOT_ON_SALE");
     assert_eq!(
         resize(&group, tickets(1, 1)).await.expect(200)["price"]["amount"],
         9_900
@@ -70,10 +54,7 @@ async fn the_box_office_sells_the_present_tier_of_every_area_that_is_not_closed(
         .post(&festival.path("/guest-list"), olga, guests)
         .await
         .expect(200);
-    assert_eq!(
-        issued["orders"][0]["order"]["seats"][0]["area"], "Crew",
-        "{issued}"
-    );
+    assert_eq!(issued["orders"][0]["order"]["seats"][0]["area"], "Crew", "{issued}");
 }
 
 #[tokio::test]
@@ -109,9 +90,7 @@ async fn the_box_office_changes_extras_without_releasing_seats_or_their_tier() {
 async fn a_move_or_exchange_takes_the_present_tier_and_leaves_extras_alone() {
     let festival = Festival::with(|it| it["days"][0]["capacity"] = json!(5)).await;
     let (server, ann) = (&festival.server, festival.buyer("ann").await);
-    festival
-        .buy(&festival.buyer("ben").await, &[("Weekend", 3)])
-        .await;
+    festival.buy(&festival.buyer("ben").await, &[("Weekend", 3)]).await;
     let (order, tickets) = festival
         .buy(&ann, &[("Friday", 2), ("Saturday", 1), ("Parking", 1)])
         .await;
@@ -119,11 +98,7 @@ async fn a_move_or_exchange_takes_the_present_tier_and_leaves_extras_alone() {
         let mut request = fields;
         request["tickets"] = json!([{"ticket_id": tickets[ticket], "section": section}]);
         server
-            .post(
-                &format!("{ORDERS}/{order}/move{query}"),
-                &festival.olga,
-                request,
-            )
+            .post(&format!("{ORDERS}/{order}/move{query}"), &festival.olga, request)
             .await
     };
     // Friday is full, so only a ticket that gives a place back can become a pass.
@@ -135,31 +110,17 @@ async fn a_move_or_exchange_takes_the_present_tier_and_leaves_extras_alone() {
         moved("", 0, "Weekend", upgrade.clone()).await.expect(200);
     }
     assert_eq!(
-        [
-            festival.remaining("Friday").await,
-            festival.remaining("Saturday").await
-        ],
+        [festival.remaining("Friday").await, festival.remaining("Saturday").await],
         [0, 5]
     );
 
     let other = id(&festival.create(|_| ()).await.expect(201), "event_id");
     for (ticket, section) in [(3, "Camping"), (3, "Saturday"), (1, "Parking")] {
         for fields in [json!({}), json!({"event_id": other})] {
-            let problem = moved("", ticket, section, fields)
-                .await
-                .refused(422, "FIELD_INVALID");
+            let problem = moved("", ticket, section, fields).await.refused(422, "FIELD_INVALID");
             assert!(id(&problem, "detail").ends_with("Refund it and sell it again"));
         }
     }
-    let exchange = moved(
-        "?check=true",
-        1,
-        "Weekend – Late",
-        json!({"event_id": other}),
-    )
-    .await;
-    assert_eq!(
-        exchange.expect(200)["after"]["amount"],
-        24_900 + 9_900 - 5_000
-    );
+    let exchange = moved("?check=true", 1, "Weekend – Late", json!({"event_id": other})).await;
+    assert_eq!(exchange.expect(200)["after"]["amount"], 24_900 + 9_900 - 5_000);
 }

@@ -10,11 +10,8 @@ use super::Festival;
 
 impl Festival {
     async fn announce(&self, day: &str) -> Answer {
-        let letter =
-            json!({"events": [self.event], "day": day, "subject": "Rain", "text": "Bring boots."});
-        self.server
-            .post("/api/v1/organizer/letters", &self.olga, letter)
-            .await
+        let letter = json!({"events": [self.event], "day": day, "subject": "Rain", "text": "Bring boots."});
+        self.server.post("/api/v1/organizer/letters", &self.olga, letter).await
     }
 
     async fn attendees(&self, filter: &str) -> Value {
@@ -33,8 +30,7 @@ async fn recipients(server: &TestServer) -> Vec<String> {
 #[tokio::test]
 async fn a_day_has_its_day_tickets_the_passes_and_the_tickets_without_days() {
     let mut festival = Festival::with(|it| {
-        it["sections"] =
-            json!([{"name": "Lawn", "capacity": 5, "price": 3000, "type_prices": [0]}]);
+        it["sections"] = json!([{"name": "Lawn", "capacity": 5, "price": 3000, "type_prices": [0]}]);
     })
     .await;
     let mut tickets = Vec::new();
@@ -49,28 +45,12 @@ async fn a_day_has_its_day_tickets_the_passes_and_the_tickets_without_days() {
         tickets.push(festival.ticket(&ids[0], &buyer).await);
     }
     let [ann, ben, cleo, dan] = ["ann", "ben", "cleo", "dan"].map(|it| format!("{it}@example.org"));
-    assert_eq!(
-        festival.attendees("&day=Friday").await,
-        json!([[dan], [ann], [cleo]])
-    );
-    assert_eq!(
-        festival.attendees("&day=Sunday").await,
-        json!([[dan], [cleo]])
-    );
-    assert_eq!(
-        festival.attendees("&day=Sunday&category=Parking").await,
-        json!([[ann]])
-    );
+    assert_eq!(festival.attendees("&day=Friday").await, json!([[dan], [ann], [cleo]]));
+    assert_eq!(festival.attendees("&day=Sunday").await, json!([[dan], [cleo]]));
+    assert_eq!(festival.attendees("&day=Sunday&category=Parking").await, json!([[ann]]));
 
-    let lists = format!(
-        "/api/v1/organizer/lists/attendees?events={}",
-        festival.event
-    );
-    let file = request(
-        "GET",
-        &format!("{lists}&day=Saturday&format=en"),
-        &festival.olga,
-    );
+    let lists = format!("/api/v1/organizer/lists/attendees?events={}", festival.event);
+    let file = request("GET", &format!("{lists}&day=Saturday&format=en"), &festival.olga);
     let file = festival
         .server
         .send(file.body(axum::body::Body::empty()).expect("a request"))
@@ -86,16 +66,9 @@ async fn a_day_has_its_day_tickets_the_passes_and_the_tickets_without_days() {
     }
 
     assert_eq!(festival.announce("Monday").await.json()["field"], "day");
-    assert_eq!(
-        festival.announce("Saturday").await.expect(202)["day"],
-        "Saturday"
-    );
+    assert_eq!(festival.announce("Saturday").await.expect(202)["day"], "Saturday");
     let expected = [ben.clone(), cleo.clone(), dan.clone()];
-    assert_eq!(
-        recipients(&festival.server).await,
-        expected,
-        "parking admits on no day"
-    );
+    assert_eq!(recipients(&festival.server).await, expected, "parking admits on no day");
 
     // A pass that was used on Friday is expected again on Saturday. A ticket without days is used up.
     let scanner = festival.scanner("Main").await;
@@ -103,10 +76,7 @@ async fn a_day_has_its_day_tickets_the_passes_and_the_tickets_without_days() {
     for (number, ticket) in (1..).zip(&tickets[2..]) {
         assert_eq!(festival.enter(&scanner, number, ticket).await, "admitted");
     }
-    assert_eq!(
-        festival.attendees("&day=Friday&checked_in=no").await,
-        json!([[ann]])
-    );
+    assert_eq!(festival.attendees("&day=Friday&checked_in=no").await, json!([[ann]]));
     assert_eq!(
         festival.attendees("&day=Saturday&checked_in=no").await,
         json!([[ben], [cleo]])

@@ -28,12 +28,7 @@ async fn bad_areas_and_days_are_refused_with_their_cause_at_creation_and_later()
             tier(0, "quantity"),
             "tier_never_ends",
         ),
-        (
-            "/areas/2/tiers/0",
-            early,
-            tier(1, "until"),
-            "tier_ends_too_early",
-        ),
+        ("/areas/2/tiers/0", early, tier(1, "until"), "tier_ends_too_early"),
         (
             "/areas/2/tiers/2",
             json!({"name": "Late", "price": 1, "quantity": 5}),
@@ -85,11 +80,7 @@ async fn bad_areas_and_days_are_refused_with_their_cause_at_creation_and_later()
         assert_cause(festival.change(change).await, &field, cause);
     }
     let days = request["days"].as_array().expect("days");
-    assert_cause(
-        festival.change(json!({"days": days[..2]})).await,
-        "days",
-        "day_in_use",
-    );
+    assert_cause(festival.change(json!({"days": days[..2]})).await, "days", "day_in_use");
     let parking = json!({"name": "Parking", "capacity": 20, "tiers": [{"price": 1000}]});
     assert_cause(
         festival.change(json!({"areas": [parking]})).await,
@@ -108,12 +99,7 @@ async fn areas_are_added_changed_and_closed_during_the_sale_but_not_below_what_i
         .await;
     let (request, before) = (festival.request(), festival.view().await);
     for (pointer, value, field, cause) in [
-        (
-            "/days/0/capacity",
-            json!(4),
-            "days[0].capacity",
-            "capacity_below_sold",
-        ),
+        ("/days/0/capacity", json!(4), "days[0].capacity", "capacity_below_sold"),
         (
             "/areas/2/tiers/0/quantity",
             json!(2),
@@ -126,12 +112,7 @@ async fn areas_are_added_changed_and_closed_during_the_sale_but_not_below_what_i
             "areas[5].capacity",
             "capacity_below_sold",
         ),
-        (
-            "/areas/0/days/0",
-            json!("Sunday"),
-            "areas[0].days",
-            "days_sold",
-        ),
+        ("/areas/0/days/0", json!("Sunday"), "areas[0].days", "days_sold"),
     ] {
         let mut bad = json!({"areas": request["areas"], "days": request["days"]});
         *bad.pointer_mut(pointer).expect("a field") = value;
@@ -148,28 +129,17 @@ async fn areas_are_added_changed_and_closed_during_the_sale_but_not_below_what_i
         {"name": "Saturday", "days": ["Saturday"], "tiers": [{"name": "First", "price": 6000, "quantity": 1}, {"name": "Second", "price": 7000}]},
         {"name": "Parking", "kind": "extra", "audience": "closed", "capacity": 20, "tiers": [{"price": 1000}]},
     ]);
-    festival
-        .change(json!({"days": days, "areas": areas}))
-        .await
-        .expect(200);
+    festival.change(json!({"days": days, "areas": areas})).await.expect(200);
     assert_eq!(
-        [
-            festival.remaining("Friday").await,
-            festival.remaining("Sunday").await
-        ],
+        [festival.remaining("Friday").await, festival.remaining("Sunday").await],
         [1, 7]
     );
     let ben = festival.buyer("ben").await;
     let places = [("Sunday", 1), ("Saturday – Second", 1)];
-    let order = festival
-        .reserve_with(&ben, &places, json!({"voucher": "LOCAL"}))
-        .await;
+    let order = festival.reserve_with(&ben, &places, json!({"voucher": "LOCAL"})).await;
     assert_eq!(order.expect(201)["price"]["amount"], 4_000 + 6_500);
     let closed = festival.reserve(&ben, &[("Parking", 1)]).await;
-    assert_eq!(
-        closed.refused(409, "AREA_NOT_ON_SALE")["section"],
-        "Parking"
-    );
+    assert_eq!(closed.refused(409, "AREA_NOT_ON_SALE")["section"], "Parking");
 }
 
 #[tokio::test]
@@ -227,8 +197,7 @@ async fn copies_and_postponements_move_the_days_and_each_date_keeps_its_times() 
     );
 
     let mut weekend = original["areas"][2].clone();
-    (weekend["tiers"][1]["price"], weekend["tiers"][1]["until"]) =
-        (json!(13_900), json!(festival.at_hour(40)));
+    (weekend["tiers"][1]["price"], weekend["tiers"][1]["until"]) = (json!(13_900), json!(festival.at_hour(40)));
     weekend["ends_at"] = json!(festival.at_hour(110));
     let change = json!({"all_dates": true, "areas": [weekend], "days": original["days"]});
     festival.change(change).await.expect(200);
@@ -239,13 +208,8 @@ async fn copies_and_postponements_move_the_days_and_each_date_keeps_its_times() 
 
     let later = json!({"about": {"starts_at": festival.at_hour(100 + 2 * WEEK)}});
     festival.change(later).await.expect(200);
-    assert_eq!(
-        times(&festival.view().await),
-        hours([162 + 2 * WEEK, 40 + 2 * WEEK])
-    );
+    assert_eq!(times(&festival.view().await), hours([162 + 2 * WEEK, 40 + 2 * WEEK]));
     let mut festival = festival;
     festival.advance_hours(200).await;
-    festival
-        .buy(&festival.buyer("ann").await, &[("Friday", 1)])
-        .await;
+    festival.buy(&festival.buyer("ann").await, &[("Friday", 1)]).await;
 }

@@ -17,12 +17,7 @@ async fn tiers_are_exact_in_a_rush_and_a_refusal_names_the_next_one() {
     for number in 0..8 {
         buyers.push(festival.buyer(&format!("fan{number}")).await);
     }
-    let answers = join_all(
-        buyers
-            .iter()
-            .map(|it| festival.reserve(it, &[("Weekend", 1)])),
-    )
-    .await;
+    let answers = join_all(buyers.iter().map(|it| festival.reserve(it, &[("Weekend", 1)]))).await;
     let (held, refused): (Vec<_>, Vec<_>) = answers.into_iter().partition(|it| it.status == 201);
     assert_eq!((held.len(), refused.len()), (3, 5));
     let seat = held[0].json()["seats"][0].take();
@@ -53,10 +48,7 @@ async fn tiers_are_exact_in_a_rush_and_a_refusal_names_the_next_one() {
         &[("Weekend – Regular", 3)][..],
         &[("Weekend – Regular", 2), ("Friday", 1)],
     ] {
-        let problem = festival
-            .reserve(&ben, places)
-            .await
-            .refused(409, "NOT_ENOUGH_SEATS");
+        let problem = festival.reserve(&ben, places).await.refused(409, "NOT_ENOUGH_SEATS");
         assert_eq!(
             (&problem["section"], &problem["next_tier"]),
             (&json!("Weekend – Regular"), &Value::Null)
@@ -67,10 +59,7 @@ async fn tiers_are_exact_in_a_rush_and_a_refusal_names_the_next_one() {
     festival.wait_for_remaining("Friday", 5).await;
     let ben = festival.buyer("ben").await;
     let ended = festival.reserve(&ben, &[("Weekend – Regular", 1)]).await;
-    assert_eq!(
-        ended.refused(409, "AREA_NOT_ON_SALE")["next_tier"]["price"],
-        14_900
-    );
+    assert_eq!(ended.refused(409, "AREA_NOT_ON_SALE")["next_tier"]["price"], 14_900);
 }
 
 #[tokio::test]
@@ -98,10 +87,7 @@ async fn best_available_takes_the_current_tier_of_a_public_ticket() {
     assert_eq!(orders[2], orders[0]);
     festival.advance_hours(49).await;
     let best = json!({"event_id": festival.event, "best_available": {"count": 4}});
-    let late = festival
-        .server
-        .post(RESERVE, &festival.buyer("ben").await, best)
-        .await;
+    let late = festival.server.post(RESERVE, &festival.buyer("ben").await, best).await;
     assert_eq!(late.expect(201)["seats"][0]["section"], "Weekend – Late");
 }
 
@@ -131,45 +117,26 @@ async fn the_waiting_room_counts_public_tickets_once_and_other_orders_need_no_pa
         .await
         .refused(403, "PASS_REQUIRED");
     let pass = json!({"queue_token": server.admitted(&festival.event, &ann).await});
-    let order = festival
-        .reserve_with(&ann, &[("Weekend", 3)], pass)
-        .await
-        .expect(201);
-    festival
-        .pay(&ann, &id(&order, "order_id"))
-        .await
-        .expect(200);
+    let order = festival.reserve_with(&ann, &[("Weekend", 3)], pass).await.expect(201);
+    festival.pay(&ann, &id(&order, "order_id")).await.expect(200);
     room_becomes("state", json!("sold_out")).await;
     festival.buy(&ann, &[("Camping", 1)]).await;
 
-    let code =
-        |code: &str, areas: &[&str]| json!({"name": code, "code": code, "categories": areas});
+    let code = |code: &str, areas: &[&str]| json!({"name": code, "code": code, "categories": areas});
     festival
         .add_voucher(code("USELESS", &["Friday"]))
         .await
         .refused(422, "FIELD_INVALID");
-    festival
-        .add_voucher(code("FRIENDS", &["Guests"]))
-        .await
-        .expect(201);
-    let offer = server
-        .get(&festival.path("/voucher?code=FRIENDS"), "")
-        .await;
+    festival.add_voucher(code("FRIENDS", &["Guests"])).await.expect(201);
+    let offer = server.get(&festival.path("/voucher?code=FRIENDS"), "").await;
     assert_eq!(offer.expect(200)["unlocks"], json!(["Guests"]));
-    let order = festival.reserve_with(
-        &ben,
-        &[("Guests", 2), ("Camping", 1)],
-        json!({"voucher": "FRIENDS"}),
-    );
+    let order = festival.reserve_with(&ben, &[("Guests", 2), ("Camping", 1)], json!({"voucher": "FRIENDS"}));
     let order = order.await.expect(201);
     festival
         .post_to(&ben, &order, "voucher", json!({}))
         .await
         .refused(409, "VOUCHER_NEEDED");
-    festival
-        .pay(&ben, &id(&order, "order_id"))
-        .await
-        .expect(200);
+    festival.pay(&ben, &id(&order, "order_id")).await.expect(200);
 }
 
 #[tokio::test]
@@ -178,9 +145,7 @@ async fn extras_have_their_own_limits_and_can_need_a_ticket() {
     let (server, ann) = (&festival.server, festival.buyer("ann").await);
     let alone = festival.reserve(&ann, &[("Camping", 1)]).await;
     assert_eq!(alone.refused(409, "EXTRA_NEEDS_TICKET")["area"], "Camping");
-    let many = festival
-        .reserve(&ann, &[("Friday", 1), ("Camping", 3)])
-        .await;
+    let many = festival.reserve(&ann, &[("Friday", 1), ("Camping", 3)]).await;
     assert_eq!(many.refused(422, "TOO_MANY_SEATS")["max"], 2);
     let unpaid = festival
         .reserve(&ann, &[("Friday", 6), ("Parking", 2)])
@@ -190,32 +155,17 @@ async fn extras_have_their_own_limits_and_can_need_a_ticket() {
         .reserve(&ann, &[("Camping", 1)])
         .await
         .refused(409, "EXTRA_NEEDS_TICKET");
-    let paid = festival
-        .pay(&ann, &id(&unpaid, "order_id"))
-        .await
-        .expect(200);
+    let paid = festival.pay(&ann, &id(&unpaid, "order_id")).await.expect(200);
 
     let camping = festival.want(&[("Camping", 2)]);
-    let order = server
-        .keyed(RESERVE, &ann, "tent", camping.clone())
-        .await
-        .expect(201);
+    let order = server.keyed(RESERVE, &ann, "tent", camping.clone()).await.expect(201);
     festival
         .reserve(&ann, &[("Camping", 1)])
         .await
         .refused(403, "ALLOWANCE_EXCEEDED");
     let tickets: Vec<String> = serde_json::from_value(paid["ticket_ids"].clone()).expect("ids");
-    festival
-        .give_back(&ann, &tickets[..6], 30_000)
-        .await
-        .expect(202);
-    assert_eq!(
-        server
-            .keyed(RESERVE, &ann, "tent", camping)
-            .await
-            .expect(201),
-        order
-    );
+    festival.give_back(&ann, &tickets[..6], 30_000).await.expect(202);
+    assert_eq!(server.keyed(RESERVE, &ann, "tent", camping).await.expect(201), order);
     festival
         .pay(&ann, &id(&order, "order_id"))
         .await
@@ -241,10 +191,7 @@ async fn a_change_of_buyer_keeps_the_limit_of_unpaid_extras() {
     let second = festival.reserve(&ann, &[("Parking", 1)]).await.expect(201);
     let refused = festival.post_to(&ann, &second, "buyer", to_ben).await;
     refused.refused(403, "ALLOWANCE_EXCEEDED");
-    festival
-        .pay(&ann, &id(&second, "order_id"))
-        .await
-        .expect(200);
+    festival.pay(&ann, &id(&second, "order_id")).await.expect(200);
 }
 
 #[tokio::test]
@@ -263,23 +210,14 @@ async fn adding_an_extra_keeps_the_seats_types_prices_and_promo_code_of_a_presal
     festival.add_voucher(voucher).await.expect(201);
     let (ann, ben) = (festival.buyer("ann").await, festival.buyer("ben").await);
     let best = |section: &str| json!({"best_available": {"count": 2, "sections": [section]}, "voucher": "FANS"});
-    let elsewhere = festival
-        .reserve_with(&ben, &[], best("C"))
-        .await
-        .expect(201);
+    let elsewhere = festival.reserve_with(&ben, &[], best("C")).await.expect(201);
     festival
         .set_types(&ben, &elsewhere, &["Adult", "Child"])
         .await
         .refused(422, "FIELD_INVALID");
 
-    let order = festival
-        .reserve_with(&ann, &[], best("B"))
-        .await
-        .expect(201);
-    let typed = festival
-        .set_types(&ann, &order, &["Adult", "Child"])
-        .await
-        .expect(200);
+    let order = festival.reserve_with(&ann, &[], best("B")).await.expect(201);
+    let typed = festival.set_types(&ann, &order, &["Adult", "Child"]).await.expect(200);
     let dearer = json!({"sections": [{"name": "B", "price": 8000, "type_prices": [2000]}]});
     festival.change(dearer).await.expect(200);
     let seats = [0, 1].map(|at| typed["seats"][at]["seat_id"].clone());
@@ -297,15 +235,11 @@ async fn adding_an_extra_keeps_the_seats_types_prices_and_promo_code_of_a_presal
         .set_types(&ann, &added, &["Adult", "Adult", "Child"])
         .await
         .refused(422, "FIELD_INVALID");
-    festival
-        .pay(&ann, &id(&added, "order_id"))
-        .await
-        .expect(200);
+    festival.pay(&ann, &id(&added, "order_id")).await.expect(200);
 }
 
 #[tokio::test]
-async fn replacing_an_order_keeps_neither_a_closed_area_for_longer_nor_an_old_price_for_more_extras()
- {
+async fn replacing_an_order_keeps_neither_a_closed_area_for_longer_nor_an_old_price_for_more_extras() {
     let festival = Festival::new().await;
     let ann = festival.buyer("ann").await;
     let places = |parking| [("Friday", 1), ("Parking", parking)];
@@ -317,10 +251,7 @@ async fn replacing_an_order_keeps_neither_a_closed_area_for_longer_nor_an_old_pr
     festival.change(change).await.expect(200);
 
     let instead = json!({"replaces": first["order_id"]});
-    let second = festival
-        .reserve_with(&ann, &places(3), instead)
-        .await
-        .expect(201);
+    let second = festival.reserve_with(&ann, &places(3), instead).await.expect(201);
     assert_eq!(second["price"]["amount"], 5_000 + 3 * 4_000);
     assert_eq!(second["held_until"], first["held_until"]);
 }
@@ -335,14 +266,8 @@ async fn a_child_needs_an_adult_on_each_day_until_the_end() {
         .expect(201);
     let alone = festival.set_types(&ann, &order, &["Adult", "Child"]).await;
     assert_eq!(alone.refused(409, "ADULT_NEEDED")["ticket_type"], "Child");
-    festival
-        .set_types(&ann, &order, &["Child", "Adult"])
-        .await
-        .expect(200);
-    let mut paid = festival
-        .pay(&ann, &id(&order, "order_id"))
-        .await
-        .expect(200);
+    festival.set_types(&ann, &order, &["Child", "Adult"]).await.expect(200);
+    let mut paid = festival.pay(&ann, &id(&order, "order_id")).await.expect(200);
     let tickets: Vec<String> = serde_json::from_value(paid["ticket_ids"].take()).expect("ids");
 
     let later = festival
@@ -353,16 +278,9 @@ async fn a_child_needs_an_adult_on_each_day_until_the_end() {
         .set_types(&ann, &later, &["Adult", "Child"])
         .await
         .refused(422, "FIELD_INVALID");
-    let later = festival.reserve_with(
-        &ann,
-        &[("Saturday", 1)],
-        json!({"replaces": later["order_id"]}),
-    );
+    let later = festival.reserve_with(&ann, &[("Saturday", 1)], json!({"replaces": later["order_id"]}));
     let later = later.await.expect(201);
-    festival
-        .set_types(&ann, &later, &["Child"])
-        .await
-        .expect(200);
+    festival.set_types(&ann, &later, &["Child"]).await.expect(200);
     festival
         .give_back(&ann, &tickets[1..], 9_900)
         .await
@@ -404,22 +322,15 @@ async fn questions_are_asked_for_their_areas_and_a_date_is_checked() {
     answer(json!({"00000002": "B-US 1"}), json!({}))
         .await
         .refused(422, "FIELD_INVALID");
-    let view = answer(json!({"00000001": "2001-02-03"}), json!({}))
-        .await
-        .expect(200);
+    let view = answer(json!({"00000001": "2001-02-03"}), json!({})).await.expect(200);
     let not_asked = [0, 1, 2].map(|at| view["tickets"][at]["not_asked"].clone());
     assert_eq!(
         json!(not_asked),
         json!([["00000002"], ["00000001"], ["00000001", "00000002"]])
     );
     assert_eq!(view["order_questions"], Value::Null);
-    festival
-        .pay(&ann, &order)
-        .await
-        .refused(422, "ANSWERS_MISSING");
-    answer(json!({}), json!({"00000002": "B-US 1"}))
-        .await
-        .expect(200);
+    festival.pay(&ann, &order).await.refused(422, "ANSWERS_MISSING");
+    answer(json!({}), json!({"00000002": "B-US 1"})).await.expect(200);
     festival.pay(&ann, &order).await.expect(200);
 }
 
@@ -453,14 +364,8 @@ async fn a_question_for_a_ticket_type_follows_the_type_of_each_ticket() {
     let view = with_types(["Adult", "Child", "Child"]).await;
     let not_asked = [0, 1, 2].map(|at| view["tickets"][at]["not_asked"].clone());
     assert_eq!(json!(not_asked), json!([["00000001"], null, null]));
-    festival
-        .pay(&ann, &order)
-        .await
-        .refused(422, "ANSWERS_MISSING");
-    let (first, second) = (
-        json!({"00000001": "2020-01-02"}),
-        json!({"00000001": "2021-03-04"}),
-    );
+    festival.pay(&ann, &order).await.refused(422, "ANSWERS_MISSING");
+    let (first, second) = (json!({"00000001": "2020-01-02"}), json!({"00000001": "2021-03-04"}));
     let for_adult = json!({"tickets": [first, {}, {}]});
     let refused = server.patch(&path, &ann, for_adult).await;
     refused.refused(422, "FIELD_INVALID");
@@ -475,10 +380,7 @@ async fn a_question_for_a_ticket_type_follows_the_type_of_each_ticket() {
     let list = format!("/api/v1/organizer/lists/answers?events={}", festival.event);
     let list = server.get(&list, &festival.olga).await.expect(200);
     let list = list["lines"].to_string();
-    assert!(
-        list.contains("2020-01-02") && !list.contains("2021-03-04"),
-        "{list}"
-    );
+    assert!(list.contains("2020-01-02") && !list.contains("2021-03-04"), "{list}");
 }
 
 #[tokio::test]
@@ -487,11 +389,7 @@ async fn a_plain_reservation_and_one_with_a_pass_and_extras_take_one_command() {
     let server = &festival.server;
     let plain = server.event(|it| it["spread"] = json!(1)).await;
     let plain = json!({"event_id": plain, "general_admission": [{"section": "Floor", "count": 1}]});
-    let entries = || {
-        (1..=SHARDS)
-            .map(|it| server.backend.entries(ShardId(it)))
-            .sum::<u64>()
-    };
+    let entries = || (1..=SHARDS).map(|it| server.backend.entries(ShardId(it))).sum::<u64>();
     for want in [plain, festival.want(&[("Weekend", 1), ("Camping", 1)])] {
         let mut commands = Vec::new();
         for name in ["ann", "ben", "cem"] {

@@ -55,10 +55,7 @@ async fn a_request_for_a_pass_keeps_only_the_day_that_it_lacks() {
     festival.buy(&cem, &[("Saturday", 1)]).await;
     assert_eq!(status(&festival, &ben).await, "waiting");
 
-    festival
-        .give_back(&ann, &tickets[..1], 5_000)
-        .await
-        .expect(202);
+    festival.give_back(&ann, &tickets[..1], 5_000).await.expect(202);
     festival.wait_for_remaining("Crew", 1).await;
     let outside = festival.reserve(&cem, &[("Friday", 1)]).await;
     outside.refused(409, "NOT_ENOUGH_SEATS");
@@ -119,8 +116,7 @@ async fn a_request_that_gets_no_offer_leaves_the_days_on_sale() {
 async fn an_offer_does_not_keep_a_day_that_has_other_places() {
     let festival = Festival::with(|it| {
         with_returns(it);
-        it["areas"][1] =
-            json!({"name": "VIP", "days": ["Friday"], "capacity": 1, "tiers": [{"price": 9000}]});
+        it["areas"][1] = json!({"name": "VIP", "days": ["Friday"], "capacity": 1, "tiers": [{"price": 9000}]});
     })
     .await;
     let (ann, ben) = (festival.buyer("ann").await, festival.buyer("ben").await);
@@ -131,9 +127,7 @@ async fn an_offer_does_not_keep_a_day_that_has_other_places() {
     festival.wait_for_remaining("Friday", 10).await;
     process(&festival).await;
     assert_eq!(status(&festival, &ben).await, "offered");
-    join(&festival, &ann, &["Friday"])
-        .await
-        .refused(409, "NOT_SOLD_OUT");
+    join(&festival, &ann, &["Friday"]).await.refused(409, "NOT_SOLD_OUT");
     festival.buy(&ann, &[("Friday", 1)]).await;
 }
 
@@ -141,13 +135,7 @@ async fn an_offer_does_not_keep_a_day_that_has_other_places() {
 async fn buyers_wait_for_a_sold_out_day_but_not_for_one_that_is_on_sale() {
     let festival = small().await;
     let (ann, ben) = (festival.buyer("ann").await, festival.buyer("ben").await);
-    let list = async || {
-        festival
-            .server
-            .get(&festival.path("/standby"), "")
-            .await
-            .expect(200)
-    };
+    let list = async || festival.server.get(&festival.path("/standby"), "").await.expect(200);
     festival.reserve(&ben, &[("Saturday", 2)]).await.expect(201);
     assert_eq!(list().await["open"], false, "reserved is not sold");
     let (_, tickets) = festival.buy(&ann, &[("Friday", 2)]).await;
@@ -157,16 +145,11 @@ async fn buyers_wait_for_a_sold_out_day_but_not_for_one_that_is_on_sale() {
         (&json!(true), &json!(["Friday", "Weekend"]))
     );
     for wanted in [&[][..], &["Saturday"], &["Friday", "Saturday"]] {
-        join(&festival, &ben, wanted)
-            .await
-            .refused(409, "NOT_SOLD_OUT");
+        join(&festival, &ben, wanted).await.refused(409, "NOT_SOLD_OUT");
     }
     join(&festival, &ben, &["Friday"]).await.expect(201);
     process(&festival).await;
-    festival
-        .give_back(&ann, &tickets[..1], 5_000)
-        .await
-        .expect(202);
+    festival.give_back(&ann, &tickets[..1], 5_000).await.expect(202);
     for _ in 0..1_000 {
         process(&festival).await;
         if status(&festival, &ben).await == "offered" {
@@ -183,12 +166,8 @@ async fn a_changed_request_gets_no_tickets_that_are_on_sale() {
     let (ann, ben) = (festival.buyer("ann").await, festival.buyer("ben").await);
     festival.buy(&ann, &[("Friday", 2)]).await;
     join(&festival, &ben, &["Friday"]).await.expect(201);
-    join(&festival, &ben, &["Saturday"])
-        .await
-        .refused(409, "NOT_SOLD_OUT");
-    join(&festival, &ben, &["Friday", "Weekend"])
-        .await
-        .expect(201);
+    join(&festival, &ben, &["Saturday"]).await.refused(409, "NOT_SOLD_OUT");
+    join(&festival, &ben, &["Friday", "Weekend"]).await.expect(201);
     process(&festival).await;
     festival.buy(&ann, &[("Saturday", 2)]).await;
 }
@@ -204,8 +183,6 @@ async fn an_event_that_sells_by_code_is_sold_out_with_its_last_ticket() {
         let order = crate::tours::id(&order.await.expect(201), "order_id");
         festival.pay(&buyer, &order).await.expect(200);
         assert_eq!(festival.view().await["sale"], sale);
-        join(&festival, &buyer, &[])
-            .await
-            .refused(409, "NOT_SOLD_OUT");
+        join(&festival, &buyer, &[]).await.refused(409, "NOT_SOLD_OUT");
     }
 }

@@ -29,25 +29,18 @@ fn schedule(view: &Value) -> Vec<Value> {
 }
 
 fn hours(festival: &Festival, hours: &[u64]) -> Vec<Value> {
-    hours
-        .iter()
-        .map(|it| json!(festival.at_hour(*it)))
-        .collect()
+    hours.iter().map(|it| json!(festival.at_hour(*it))).collect()
 }
 
 #[tokio::test]
 async fn a_day_before_the_first_admits_and_moves_no_other_day() {
     let mut festival = with_doors().await;
-    let mut days = festival.view().await["days"]
-        .as_array()
-        .expect("days")
-        .clone();
-    let thursday = json!({"name": "Thursday", "starts_at": festival.at_hour(76), "ends_at": festival.at_hour(90), "capacity": 5});
+    let mut days = festival.view().await["days"].as_array().expect("days").clone();
+    let thursday =
+        json!({"name": "Thursday", "starts_at": festival.at_hour(76), "ends_at": festival.at_hour(90), "capacity": 5});
     days.insert(0, thursday);
     let area = json!({"name": "Thursday", "days": ["Thursday"], "tiers": [{"price": 1000}]});
-    let added = festival
-        .change(json!({"days": days, "areas": [area]}))
-        .await;
+    let added = festival.change(json!({"days": days, "areas": [area]})).await;
     assert_eq!(added.expect(200)["announced"], json!([]));
     let expected = hours(&festival, &[75, 76, 162, 76, 100, 124, 148]);
     assert_eq!(schedule(&festival.view().await), expected);
@@ -62,10 +55,7 @@ async fn a_day_before_the_first_admits_and_moves_no_other_day() {
     days[3]["ends_at"] = json!(festival.at_hour(155));
     let shorter = festival.change(json!({"days": days, "about": about})).await;
     shorter.expect(200);
-    assert_eq!(
-        festival.view().await["about"]["ends_at"],
-        festival.at_hour(155)
-    );
+    assert_eq!(festival.view().await["about"]["ends_at"], festival.at_hour(155));
 
     festival.advance_hours(77).await;
     let ann = festival.buyer("ann").await;
@@ -89,14 +79,7 @@ async fn another_start_on_the_first_day_corrects_only_that_day() {
     festival.publish(change).await;
     let earlier = json!({"about": {"starts_at": at(5, 11)}});
     festival.change(earlier).await.expect(200);
-    let expected = [
-        at(5, 10),
-        at(5, 11),
-        at(7, 23),
-        at(5, 11),
-        at(6, 14),
-        at(7, 14),
-    ];
+    let expected = [at(5, 10), at(5, 11), at(7, 23), at(5, 11), at(6, 14), at(7, 14)];
     assert_eq!(schedule(&festival.view().await), expected.map(Value::from));
 }
 
@@ -105,8 +88,7 @@ async fn a_corrected_time_zone_keeps_the_local_times_and_names_no_other_previous
     let mut festival = Festival::planned().await;
     let at = |day: u8, hour: u8| format!("2040-07-0{day}T{hour}:00:00.000Z");
     let change = |event: &mut Value| {
-        event["about"] =
-            json!({"time_zone": "America/New_York", "starts_at": at(5, 14), "doors_at": at(5, 13)});
+        event["about"] = json!({"time_zone": "America/New_York", "starts_at": at(5, 14), "doors_at": at(5, 13)});
         event["areas"][0]["ends_at"] = json!(at(5, 12));
         for (day, date) in (0..3).zip(5..) {
             event["days"][day]["starts_at"] = json!(at(date, 14));
@@ -117,14 +99,7 @@ async fn a_corrected_time_zone_keeps_the_local_times_and_names_no_other_previous
     let about = json!({"time_zone": "America/Los_Angeles", "starts_at": at(5, 17)});
     festival.change(json!({"about": about})).await.expect(200);
     let view = festival.view().await;
-    let expected = [
-        at(5, 16),
-        at(5, 17),
-        at(7, 22),
-        at(5, 17),
-        at(6, 17),
-        at(7, 17),
-    ];
+    let expected = [at(5, 16), at(5, 17), at(7, 22), at(5, 17), at(6, 17), at(7, 17)];
     assert_eq!(schedule(&view), expected.map(Value::from));
     assert_eq!(view["days"][0]["ends_at"], at(5, 22));
     assert_eq!(view["areas"][0]["ends_at"], at(5, 15));
@@ -134,14 +109,7 @@ async fn a_corrected_time_zone_keeps_the_local_times_and_names_no_other_previous
     let about = json!({"time_zone": "America/New_York", "starts_at": at(5, 15)});
     festival.change(json!({"about": about})).await.expect(200);
     let view = festival.view().await;
-    let expected = [
-        at(5, 14),
-        at(5, 15),
-        at(7, 19),
-        at(5, 15),
-        at(6, 14),
-        at(7, 14),
-    ];
+    let expected = [at(5, 14), at(5, 15), at(7, 19), at(5, 15), at(6, 14), at(7, 14)];
     assert_eq!(schedule(&view), expected.map(Value::from));
     assert_eq!(view["previous_starts_at"], at(5, 14));
 }

@@ -36,11 +36,7 @@ async fn sell(server: &TestServer, clerk: &str, event: String, seat: &str) -> Da
     let pay = format!("/api/v1/organizer/orders/{order}/pay");
     let paid = server.post(&pay, clerk, json!({"method": "cash"})).await;
     let ticket = text(&paid.expect(200)["ticket_ids"][0]);
-    Date {
-        event,
-        order,
-        ticket,
-    }
+    Date { event, order, ticket }
 }
 
 impl Season {
@@ -94,23 +90,14 @@ async fn searches_and_reports_leave_other_events_out() {
     let (of_clerk, of_admin) = (reports(&clerk).await, reports(olga).await);
     sell(server, olga, season.other.event.clone(), "B-1-1").await;
     let closing = json!({"till": "Foyer", "currency": "EUR", "opening": 0, "counted": 0});
-    server
-        .post(&path("closings"), olga, closing.clone())
-        .await
-        .expect(201);
+    server.post(&path("closings"), olga, closing.clone()).await.expect(201);
     assert_eq!(reports(&clerk).await, of_clerk);
     for (after, before) in reports(olga).await.into_iter().zip(of_admin) {
         assert_ne!(after, before);
     }
-    let own = server
-        .post(&path("closings"), &clerk, closing)
-        .await
-        .expect(201);
+    let own = server.post(&path("closings"), &clerk, closing).await.expect(201);
     assert_eq!(read("closings", &clerk).await["closings"], json!([own]));
-    server
-        .get("/api/v1/feed", &clerk)
-        .await
-        .refused(403, "ROLE_MISSING");
+    server.get("/api/v1/feed", &clerk).await.refused(403, "ROLE_MISSING");
 }
 
 #[tokio::test]
@@ -130,24 +117,13 @@ async fn a_limit_ends_only_on_request_and_scanners_end_with_their_event() {
         change(wrong).await.refused(422, "FIELD_INVALID");
     }
     let setups = format!("/api/v1/events/{own}/gate/setups");
-    let setup = server
-        .post(&setups, &steward, json!({"door": "North"}))
-        .await;
+    let setup = server.post(&setups, &steward, json!({"door": "North"})).await;
     let device = json!({"setup_code": setup.expect(201)["setup_code"], "device": "7a".repeat(32)});
     let phone = server.post("/api/v1/gate/devices", "", device).await;
     let phone = text(&phone.expect(201)["token"]);
-    for (events, status) in [
-        (vec![own, other], 200),
-        (vec![other], 401),
-        (vec![own], 401),
-    ] {
-        change(json!({"role": "gate", "events": events}))
-            .await
-            .expect(200);
-        server
-            .get("/api/v1/gate/event", &phone)
-            .await
-            .expect(status);
+    for (events, status) in [(vec![own, other], 200), (vec![other], 401), (vec![own], 401)] {
+        change(json!({"role": "gate", "events": events})).await.expect(200);
+        server.get("/api/v1/gate/event", &phone).await.expect(status);
     }
     for (body, is_limited) in [
         (json!({"role": "numbers"}), true),
@@ -167,8 +143,7 @@ async fn a_limit_ends_only_on_request_and_scanners_end_with_their_event() {
 async fn a_change_for_all_dates_is_refused_at_the_dates_of_others() {
     let season = Season::new().await;
     let (server, (_, member)) = (&season.server, season.member("sale").await);
-    let [own, other] =
-        [&season.own, &season.other].map(|it| format!("/api/v1/events/{}", it.event));
+    let [own, other] = [&season.own, &season.other].map(|it| format!("/api/v1/events/{}", it.event));
     let join = json!({"date_of": season.other.event});
     server.patch(&own, &member, join.clone()).await.expect(403);
     server.patch(&own, &season.olga, join).await.expect(200);
@@ -178,11 +153,7 @@ async fn a_change_for_all_dates_is_refused_at_the_dates_of_others() {
     for answer in [
         server.post(&format!("{own}/vouchers"), &member, code).await,
         server
-            .patch(
-                &format!("{own}/vouchers/1"),
-                &member,
-                json!({"all_dates": true}),
-            )
+            .patch(&format!("{own}/vouchers/1"), &member, json!({"all_dates": true}))
             .await,
         server.patch(&own, &member, renamed).await,
     ] {
@@ -194,15 +165,10 @@ async fn a_change_for_all_dates_is_refused_at_the_dates_of_others() {
     assert_eq!(server.get(&other, "").await.expect(200), before);
 
     let unlisted = json!({"about": {"unlisted": true}});
-    server
-        .patch(&other, &season.olga, unlisted)
-        .await
-        .expect(200);
+    server.patch(&other, &season.olga, unlisted).await.expect(200);
     let code = json!({"name": "Fans", "code": "FANS", "discount": {"share": 1}, "all_dates": true});
     for answer in [
-        server
-            .patch(&own, &member, json!({"all_dates": true}))
-            .await,
+        server.patch(&own, &member, json!({"all_dates": true})).await,
         server.post(&format!("{own}/vouchers"), &member, code).await,
     ] {
         let answer = answer.json();

@@ -9,21 +9,11 @@ use test_server::server::{Answer, with_json};
 
 use super::{Date, Season, text};
 
-const REQUESTS: &str = concat!(
-    env!("CARGO_MANIFEST_DIR"),
-    "/tests/limited_members/requests.json"
-);
+const REQUESTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/limited_members/requests.json");
 const ABSENT: &str = "00000000-0000-4000-8000-000000000000";
 
 /// Beginnings of the names of routes about the caller's own account, till or upload.
-const PERSONAL: &[&str] = &[
-    "me_",
-    "news_",
-    "passkey_",
-    "sign_out",
-    "till_close",
-    "picture_create",
-];
+const PERSONAL: &[&str] = &["me_", "news_", "passkey_", "sign_out", "till_close", "picture_create"];
 
 /// Routes that answer with the member's part.
 #[rustfmt::skip] // a list of names
@@ -45,12 +35,7 @@ fn is_in(list: &[&str], route: &Route) -> bool {
 }
 
 fn is_refused(answer: &Answer) -> bool {
-    let hidden = [
-        "ORDER_UNKNOWN",
-        "TICKET_UNKNOWN",
-        "DRAFT_UNKNOWN",
-        "WEBHOOK_UNKNOWN",
-    ];
+    let hidden = ["ORDER_UNKNOWN", "TICKET_UNKNOWN", "DRAFT_UNKNOWN", "WEBHOOK_UNKNOWN"];
     answer.status == 403 || hidden.contains(&answer.error().as_str())
 }
 
@@ -108,8 +93,7 @@ async fn every_route_serves_the_events_of_a_member_and_no_others() {
     }
     let mut routes = api::routes();
     routes.retain(|route| {
-        matches!(route.access, Access::Roles(roles) if roles.contains(&Role::Organizer))
-            && !is_in(PERSONAL, route)
+        matches!(route.access, Access::Roles(roles) if roles.contains(&Role::Organizer)) && !is_in(PERSONAL, route)
     });
     assert!(routes.len() > 100);
     let mut faults = Vec::new();
@@ -119,9 +103,7 @@ async fn every_route_serves_the_events_of_a_member_and_no_others() {
             let answer = call(&season, route, other, &draft, token).await;
             let body = String::from_utf8_lossy(&answer.bytes);
             let mut secrets = [&other.event, &other.order, &draft].into_iter();
-            let is_filtered = is_in(FILTERED, route)
-                && answer.status == 200
-                && !secrets.any(|id| body.contains(id));
+            let is_filtered = is_in(FILTERED, route) && answer.status == 200 && !secrets.any(|id| body.contains(id));
             if !is_refused(&answer) && !is_filtered {
                 faults.push(format!("{} at another event: {body}", route.name));
             }

@@ -42,15 +42,12 @@ impl Sale {
     }
 
     fn other_account(&self, own: usize) -> Option<usize> {
-        self.rng
-            .pick((0..self.accounts.len()).filter(|it| *it != own))
+        self.rng.pick((0..self.accounts.len()).filter(|it| *it != own))
     }
 
     fn any_ticket(&self, suits: impl Fn(&Place<'_>) -> bool) -> Option<Ticket> {
         let own = |it: &Place<'_>| it.ticket.is_some() && self.record.recipient(it).is_none();
-        let place = self
-            .rng
-            .pick(self.record.places().filter(|it| own(it) && suits(it)))?;
+        let place = self.rng.pick(self.record.places().filter(|it| own(it) && suits(it)))?;
         Some(Ticket {
             id: place.ticket?.clone(),
             at: place.at,
@@ -63,9 +60,7 @@ impl Sale {
     fn least_used_admission(&self) -> Option<usize> {
         self.current_admissions().min_by_key(|admission| {
             let places = self.record.places();
-            places
-                .filter(|it| it.order.admission == Some(*admission))
-                .count()
+            places.filter(|it| it.order.admission == Some(*admission)).count()
         })
     }
 
@@ -99,9 +94,7 @@ impl Sale {
         match section {
             "Stand" => {
                 let first = 1 + self.rng.below(CAPACITY + 1 - count);
-                request["seat_ids"] = (first..first + count)
-                    .map(|it| format!("Stand-1-{it}"))
-                    .collect();
+                request["seat_ids"] = (first..first + count).map(|it| format!("Stand-1-{it}")).collect();
             }
             _ => standing.insert(0, places(section, count)),
         }
@@ -123,28 +116,13 @@ impl Sale {
     pub async fn change_type(&mut self) -> Option<Effect> {
         let (at, order) = self.any_order(State::Held)?;
         let lines = &order.content.lines;
-        let last = (0..lines.len())
-            .filter(|it| !lines[*it].is_extra())
-            .skip(1)
-            .max()?;
-        let mut types = Vec::from_iter(
-            lines
-                .iter()
-                .map(|it| it.ticket_type.as_deref().unwrap_or("Adult")),
-        );
-        let new = if types[last] == "Adult" {
-            "Child"
-        } else {
-            "Adult"
-        };
+        let last = (0..lines.len()).filter(|it| !lines[*it].is_extra()).skip(1).max()?;
+        let mut types = Vec::from_iter(lines.iter().map(|it| it.ticket_type.as_deref().unwrap_or("Adult")));
+        let new = if types[last] == "Adult" { "Child" } else { "Adult" };
         types[last] = new;
         let request = json!({"types": types});
-        let answer = self
-            .post(order.buyer, &path(&order, "ticket-types"), request)
-            .await;
-        Some(answer.map_or(Effect::Refused, |_| {
-            Effect::Changed(at, order, Edit::SetType(new))
-        }))
+        let answer = self.post(order.buyer, &path(&order, "ticket-types"), request).await;
+        Some(answer.map_or(Effect::Refused, |_| Effect::Changed(at, order, Edit::SetType(new))))
     }
 
     /// The buyer replaces the order by one with another number of an extra. A new buyer uses their own admission, if they have one.
@@ -154,11 +132,7 @@ impl Sale {
         let lines = &order.content.lines;
         let present = lines.iter().filter(|it| it.section == extra).count();
         let count = (present + 1 + self.rng.below(2)) % 3;
-        let others = Vec::from_iter(
-            lines
-                .iter()
-                .filter(|it| it.section != extra && it.section != "Stand"),
-        );
+        let others = Vec::from_iter(lines.iter().filter(|it| it.section != extra && it.section != "Stand"));
         let sections = others.chunk_by(|one: &&Line, next| one.section == next.section);
         let mut standing = Vec::from_iter(sections.map(|it| places(&it[0].section, it.len())));
         standing.extend((count > 0).then(|| places(extra, count)));
@@ -169,10 +143,7 @@ impl Sale {
             .get(&shown, &self.accounts[buyer].token)
             .await
             .expect(200);
-        let seats = shown["seats"]
-            .as_array()?
-            .iter()
-            .filter_map(|it| it.get("seat_id"));
+        let seats = shown["seats"].as_array()?.iter().filter_map(|it| it.get("seat_id"));
         let own = self
             .current_admissions()
             .find(|it| self.admissions[*it].account == buyer);
@@ -192,10 +163,7 @@ impl Sale {
         let (at, mut order) = self.any_order(State::Held)?;
         let other = self.other_account(order.buyer?)?;
         let request = json!({"token": self.accounts[other].token});
-        let Some(answer) = self
-            .post(order.buyer, &path(&order, "buyer"), request)
-            .await
-        else {
+        let Some(answer) = self.post(order.buyer, &path(&order, "buyer"), request).await else {
             return Some(Effect::Refused);
         };
         self.log.push(format!("Its buyer is now {other}."));
@@ -205,27 +173,17 @@ impl Sale {
 
     pub async fn choose_bank_transfer(&mut self) -> Option<Effect> {
         let (at, mut order) = self.any_order(State::Held)?;
-        let answer = self
-            .post(order.buyer, &path(&order, "bank-transfer"), json!({}))
-            .await;
+        let answer = self.post(order.buyer, &path(&order, "bank-transfer"), json!({})).await;
         order.state = State::Reserved;
-        Some(answer.map_or(Effect::Refused, |_| {
-            Effect::Changed(at, order, Edit::Nothing)
-        }))
+        Some(answer.map_or(Effect::Refused, |_| Effect::Changed(at, order, Edit::Nothing)))
     }
 
     pub async fn cancel(&mut self) -> Option<Effect> {
         let (at, order) = self.any_order(State::Held)?;
         let hold = path(&order, "hold");
-        let answer = self
-            .tour
-            .server
-            .delete(&hold, &self.accounts[order.buyer?].token)
-            .await;
+        let answer = self.tour.server.delete(&hold, &self.accounts[order.buyer?].token).await;
         let answer = self.accepted(&format!("DELETE {hold}"), &answer);
-        Some(answer.map_or(Effect::Refused, |_| {
-            Effect::Changed(at, order, Edit::RemoveAll)
-        }))
+        Some(answer.map_or(Effect::Refused, |_| Effect::Changed(at, order, Edit::RemoveAll)))
     }
 
     pub async fn pay(&mut self) -> Option<Effect> {
@@ -238,11 +196,7 @@ impl Sale {
     /// The request with which a holder accepts the amount in this field of the ticket.
     async fn for_refund(&self, ticket: &Ticket, field: &str) -> Value {
         let path = format!("/api/v1/tickets/{}", ticket.id);
-        let shown = self
-            .tour
-            .server
-            .get(&path, &self.accounts[ticket.holder].token)
-            .await;
+        let shown = self.tour.server.get(&path, &self.accounts[ticket.holder].token).await;
         let amount = shown.expect(200)[field]["amount"].as_u64().unwrap_or(0);
         json!({"ticket_ids": [ticket.id], "refund": {"amount": amount}})
     }
@@ -268,15 +222,8 @@ impl Sale {
 
     pub async fn withdraw(&mut self) -> Option<Effect> {
         let ticket = self.any_ticket(|it| self.record.is_listed(it))?;
-        let (path, request) = (
-            "/api/v1/resales/withdraw",
-            json!({"ticket_ids": [ticket.id]}),
-        );
-        if self
-            .post(Some(ticket.holder), path, request)
-            .await
-            .is_none()
-        {
+        let (path, request) = ("/api/v1/resales/withdraw", json!({"ticket_ids": [ticket.id]}));
+        if self.post(Some(ticket.holder), path, request).await.is_none() {
             return Some(Effect::Refused);
         }
         self.record.listed.remove(&ticket.id);
@@ -291,15 +238,8 @@ impl Sale {
         let accept = json!({"tickets": [{"ticket_id": ticket.id}]});
         self.post(Some(ticket.holder), OFFERS, offer).await;
         let accepting = format!("{OFFERS}/accept");
-        if self
-            .post(Some(recipient), &accepting, accept)
-            .await
-            .is_none()
-        {
-            let (path, own) = (
-                format!("{OFFERS}/withdraw"),
-                json!({"ticket_ids": [ticket.id]}),
-            );
+        if self.post(Some(recipient), &accepting, accept).await.is_none() {
+            let (path, own) = (format!("{OFFERS}/withdraw"), json!({"ticket_ids": [ticket.id]}));
             self.post(Some(ticket.holder), &path, own).await;
             return Some(Effect::Refused);
         }
@@ -310,13 +250,8 @@ impl Sale {
     pub async fn return_ticket(&mut self) -> Option<Effect> {
         let ticket = self.any_ticket(|_| true)?;
         let request = self.for_refund(&ticket, "refund").await;
-        let answer = self
-            .post(Some(ticket.holder), "/api/v1/returns", request)
-            .await;
-        let (order, edit) = (
-            self.record.orders[ticket.at].clone(),
-            Edit::Return(ticket.section),
-        );
+        let answer = self.post(Some(ticket.holder), "/api/v1/returns", request).await;
+        let (order, edit) = (self.record.orders[ticket.at].clone(), Edit::Return(ticket.section));
         Some(answer.map_or(Effect::Refused, |_| Effect::Changed(ticket.at, order, edit)))
     }
 }

@@ -40,10 +40,7 @@ impl Sale {
             "name": "School", "email": format!("school{}@example.org", self.record.orders.len()), "until": self.deadline(),
             "tickets": tickets, "sections": [self.rng.one_of(&PRODUCTS)],
         });
-        let path = format!(
-            "/api/v1/events/{}/reservations",
-            self.tour.nights[self.any_night()]
-        );
+        let path = format!("/api/v1/events/{}/reservations", self.tour.nights[self.any_night()]);
         let Some(answer) = self.post(None, &path, request).await else {
             return Effect::Refused;
         };
@@ -57,12 +54,7 @@ impl Sale {
         Effect::Opened(order, tickets.len())
     }
 
-    async fn change(
-        &mut self,
-        (at, mut order): (usize, Order),
-        request: Value,
-        edit: Edit,
-    ) -> Effect {
+    async fn change(&mut self, (at, mut order): (usize, Order), request: Value, edit: Edit) -> Effect {
         let path = format!("{ORDERS}/{}/reservation", order.id);
         let Some(answer) = self.post(None, &path, request).await else {
             return Effect::Refused;
@@ -75,10 +67,7 @@ impl Sale {
         let found = self.any_order(State::Reserved)?;
         let mut wanted = Vec::from_iter(tickets(&found.1).into_iter().map(requested));
         wanted.push(json!({"ticket_type": "Adult", "count": 1}));
-        Some(
-            self.change(found, json!({"tickets": wanted}), Edit::AddTicket)
-                .await,
-        )
+        Some(self.change(found, json!({"tickets": wanted}), Edit::AddTicket).await)
     }
 
     pub async fn remove_ticket(&mut self) -> Option<Effect> {
@@ -95,10 +84,7 @@ impl Sale {
     pub async fn move_to_section(&mut self) -> Option<Effect> {
         let (found, product) = (self.any_order(State::Reserved)?, self.rng.one_of(&PRODUCTS));
         let request = json!({"sections": [product]});
-        Some(
-            self.change(found, request, Edit::MoveTickets(product))
-                .await,
-        )
+        Some(self.change(found, request, Edit::MoveTickets(product)).await)
     }
 
     pub async fn move_to_night(&mut self) -> Option<Effect> {
@@ -109,10 +95,7 @@ impl Sale {
 
     /// The lines stay as they were agreed, also after a tier has ended or prices have risen.
     pub async fn renew(&mut self) -> Option<Effect> {
-        let (found, request) = (
-            self.any_order(State::Expired)?,
-            json!({"until": self.deadline()}),
-        );
+        let (found, request) = (self.any_order(State::Expired)?, json!({"until": self.deadline()}));
         Some(self.change(found, request, Edit::Nothing).await)
     }
 

@@ -46,9 +46,8 @@ pub fn check(record: &Record, ceiling_percent: usize) -> Result<BTreeSet<Propert
     };
     for night in 0..NIGHTS {
         for (property, sections, capacity) in CAPACITIES {
-            let is_member = |it: &Place<'_>| {
-                it.order.content.night == night && sections.contains(&it.line.section.as_str())
-            };
+            let is_member =
+                |it: &Place<'_>| it.order.content.night == night && sections.contains(&it.line.section.as_str());
             let name = (night, sections);
             require(property, taken(record, is_member), capacity, &name)?;
             if matches!(property, Property::Section | Property::Day) && ceiling_percent < 100 {

@@ -94,12 +94,9 @@ impl Edit {
         let mut changed = removed.iter().chain(&added);
         match (self, &removed[..], &added[..]) {
             (Self::Nothing, [], []) => true,
-            (Self::SetType(name), [old], [new]) => {
-                old.section == new.section && new.kind() == (Some(*name), false)
-            }
+            (Self::SetType(name), [old], [new]) => old.section == new.section && new.kind() == (Some(*name), false),
             (Self::SetExtra(name, count), ..) => {
-                changed.all(|it| it.section == *name)
-                    && after.iter().filter(|it| it.section == *name).count() == *count
+                changed.all(|it| it.section == *name) && after.iter().filter(|it| it.section == *name).count() == *count
             }
             (Self::AddTicket, [], [new]) => !new.is_extra() && new.kind() == (Some("Adult"), false),
             (Self::RemoveTicket(line), [old], []) => !old.is_extra() && old.kind() == line.kind(),
@@ -107,9 +104,7 @@ impl Edit {
             (Self::MoveTickets(product), ..) => {
                 changed.all(|it| !it.is_extra())
                     && have_same(&removed, &added, Line::kind)
-                    && after
-                        .iter()
-                        .all(|it| it.is_extra() || it.product() == *product)
+                    && after.iter().all(|it| it.is_extra() || it.product() == *product)
             }
             (Self::MoveToNight, ..) => have_same(before, after, |it| (it.product(), it.kind())),
             (Self::RemoveAll, ..) => after.is_empty(),

@@ -113,8 +113,7 @@ impl Record {
                 Some((target, edit)) if *target == at => edit.explains(&before.lines, &after.lines),
                 _ if paid.is_some() && !void.is_empty() => {
                     *tally.entry(Occurrence::TicketResold).or_default() += 1;
-                    void.iter().all(|it| self.listed.contains(it))
-                        && without(&after.lines, &before.lines).is_empty()
+                    void.iter().all(|it| self.listed.contains(it)) && without(&after.lines, &before.lines).is_empty()
                 }
                 _ => void.is_empty() && Edit::Nothing.explains(&before.lines, &after.lines),
             };
@@ -130,9 +129,7 @@ impl Record {
             }
             order.content = after;
         }
-        require(shown.is_empty(), || {
-            format!("no answer explains the orders {shown:?}")
-        })
+        require(shown.is_empty(), || format!("no answer explains the orders {shown:?}"))
     }
 
     /// Each held or valid line, with its order, and its ticket if it is paid.

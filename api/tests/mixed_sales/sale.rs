@@ -73,11 +73,7 @@ pub fn email(account: usize) -> String {
 
 /// Only Stand and Lawn allow resale. The first tier of Weekend ends with the first phase.
 fn describe_night(night: &mut Value, spread: u16) {
-    let first = if night["night_of"].is_null() {
-        1_000
-    } else {
-        1_200
-    };
+    let first = if night["night_of"].is_null() { 1_000 } else { 1_200 };
     let day = |name, hour| json!({"name": name, "starts_at": at_hour(hour), "ends_at": at_hour(hour + 14), "capacity": CAPACITY});
     let (free, reduced) = (json!({"Child": 0}), json!({"Child": 1_500}));
     let fields = json!({
@@ -112,10 +108,7 @@ async fn offer_bank_transfer(tour: &Tour) {
     let revision = server.get("/api/v1/house", olga).await.expect(200)["revision"].take();
     let account = json!({"holder": "Lakeside Ltd", "iban": "DE89370400440532013000"});
     let change = json!({"revision": revision, "face": {"bank_account": account}});
-    server
-        .patch("/api/v1/house", olga, change)
-        .await
-        .expect(200);
+    server.patch("/api/v1/house", olga, change).await.expect(200);
     for night in &tour.nights {
         let terms = json!({"days_to_pay": 1, "ends_days_before": 2, "unpaid_seats_max": 100});
         let path = format!("/api/v1/events/{night}/bank-transfer");
@@ -182,11 +175,8 @@ impl Sale {
         }
         self.tour.server.backend.advance(60_000);
         for (account, queue_token) in joined {
-            let is_decided =
-                |it: &Value| it["status"] == "admitted" || it["status"] == "not_selected";
-            let status = self
-                .tour
-                .wait_for("/api/v1/queue/status", &queue_token, is_decided);
+            let is_decided = |it: &Value| it["status"] == "admitted" || it["status"] == "not_selected";
+            let status = self.tour.wait_for("/api/v1/queue/status", &queue_token, is_decided);
             if status.await["status"] == "admitted" {
                 self.admissions.push(Admission {
                     account,
@@ -240,14 +230,10 @@ impl Sale {
         });
         for night in &self.tour.nights {
             let path = format!("/api/v1/events/{night}");
-            let changed = self
-                .tour
-                .server
-                .patch(&path, &self.tour.olga, change.clone());
+            let changed = self.tour.server.patch(&path, &self.tour.olga, change.clone());
             changed.await.expect(200);
         }
-        self.log
-            .push(format!("Prices rise to {rise} above the first ones."));
+        self.log.push(format!("Prices rise to {rise} above the first ones."));
         Effect::Accepted
     }
 
@@ -274,10 +260,8 @@ impl Sale {
     /// Logs a request, and returns its answer unless it is a refusal.
     pub fn accepted(&mut self, request: &str, answer: &Answer) -> Option<Value> {
         let (status, body) = (answer.status, answer.json());
-        let summary =
-            ["error", "detail", "order_id"].map(|it| body[it].as_str().unwrap_or_default());
-        self.log
-            .push(format!("{request} -> {status} {}", summary.join(" ")));
+        let summary = ["error", "detail", "order_id"].map(|it| body[it].as_str().unwrap_or_default());
+        self.log.push(format!("{request} -> {status} {}", summary.join(" ")));
         let is_decided = !status.is_server_error() && status != 401;
         assert!(is_decided, "{}", self.log.join("\n"));
         status.is_success().then_some(body)

@@ -14,19 +14,12 @@ impl Sale {
             let view = self.settlement(night, false).await;
             self.compare(&view, &[night]);
             let days = view.days.iter().map(|it| &it.places);
-            let sections = view
-                .groups
-                .iter()
-                .filter(|it| ["Stand", "Lawn"].contains(&&*it.name));
+            let sections = view.groups.iter().filter(|it| ["Stand", "Lawn"].contains(&&*it.name));
             let limited = Vec::from_iter(sections.map(|it| &it.places).chain(days));
             let counts = limited
                 .iter()
                 .map(|it| [it.capacity, it.complimentary + it.sold + it.unsold]);
-            assert_eq!(
-                Vec::from_iter(counts),
-                [[CAPACITY as u32; 2]; 4],
-                "{view:?}"
-            );
+            assert_eq!(Vec::from_iter(counts), [[CAPACITY as u32; 2]; 4], "{view:?}");
         }
         self.compare(&self.settlement(0, true).await, &Vec::from_iter(0..NIGHTS));
     }
@@ -37,17 +30,13 @@ impl Sale {
             ..EventSettlementQuery::default()
         };
         let call = calls::event_settlement(&self.tour.nights[night]).query(&query);
-        self.tour
-            .server
-            .call(call.token(&self.tour.olga), 200)
-            .await
+        self.tour.server.call(call.token(&self.tour.olga), 200).await
     }
 
     /// Returns cost nothing here, so the valid lines have all the money.
     fn compare(&self, view: &EventSettlement, nights: &[usize]) {
         let places = self.record.places();
-        let valid =
-            places.filter(|it| it.ticket.is_some() && nights.contains(&it.order.content.night));
+        let valid = places.filter(|it| it.ticket.is_some() && nights.contains(&it.order.content.night));
         let lines = Vec::from_iter(valid.map(|it| it.line));
         let tickets = lines.iter().filter(|it| !it.is_extra());
         let given = tickets.clone().filter(|it| it.is_complimentary).count();
@@ -63,10 +52,6 @@ impl Sale {
                 .sum::<i128>();
         }
         let priced = lines.iter().map(|it| i128::from(it.price)).sum();
-        assert_eq!(
-            [i128::from(view.total.gross); 2],
-            [posted, priced],
-            "{view:?}"
-        );
+        assert_eq!([i128::from(view.total.gross); 2], [posted, priced], "{view:?}");
     }
 }

@@ -6,9 +6,7 @@ use std::time::Duration;
 
 use axum::body::Body;
 use futures::future::{BoxFuture, ready};
-use payments::{
-    AdyenRequest, AdyenServer, AdyenSettings, PaymentGateway, ProviderSettings, connect_adyen,
-};
+use payments::{AdyenRequest, AdyenServer, AdyenSettings, PaymentGateway, ProviderSettings, connect_adyen};
 use test_adyen::{API_KEY, Account, Chargeback, HMAC_KEY, Payment, Refund};
 use test_server::LocalBackend;
 use test_server::server::{CLUSTER, request};
@@ -111,9 +109,7 @@ impl Provider for StandIn<Account> {
 
     fn win_dispute(&self) {
         let payment = self.payment().reference;
-        self.adyen()
-            .reverse_chargeback(&payment)
-            .expect("a chargeback");
+        self.adyen().reverse_chargeback(&payment).expect("a chargeback");
     }
 
     /// The account forgets a key by its own clock, after seven days.

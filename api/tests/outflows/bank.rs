@@ -21,11 +21,7 @@ fn element<'a>(xml: &'a str, name: &str) -> &'a str {
 impl Bank {
     /// A transfer from the buyer, or to the buyer if `cents` is negative.
     pub fn book(&mut self, cents: i64, purpose: &str, end_to_end_id: &str, now_s: u64) {
-        let (side, party) = if cents > 0 {
-            ("CRDT", "Dbtr")
-        } else {
-            ("DBIT", "Cdtr")
-        };
+        let (side, party) = if cents > 0 { ("CRDT", "Dbtr") } else { ("DBIT", "Cdtr") };
         let (euros, cents, number) = (cents.abs() / 100, cents.abs() % 100, self.0.len());
         let day = &text::time(Timestamp(now_s * 1_000))[..10];
         self.0.push(format!(

@@ -14,11 +14,7 @@ pub struct Client<'a> {
 #[track_caller]
 pub fn accepted(answer: Answer) -> Option<Value> {
     let is_refused = [409, 503].contains(&answer.status.as_u16());
-    assert!(
-        answer.status.is_success() || is_refused,
-        "{}",
-        answer.json()
-    );
+    assert!(answer.status.is_success() || is_refused, "{}", answer.json());
     (!is_refused).then(|| answer.json())
 }
 

@@ -68,8 +68,7 @@ fn random_sequences_keep_both_invariants() {
 #[test]
 fn late_and_lost_webhooks_of_adyen_keep_both_invariants() {
     use Step::{
-        Backup, Cancel, Dashboard, Dispute, ExchangeDown, ExpireKeys, FailRefund, Restore, Webhook,
-        WinDispute,
+        Backup, Cancel, Dashboard, Dispute, ExchangeDown, ExpireKeys, FailRefund, Restore, Webhook, WinDispute,
     };
     let stories: [&[Step]; 4] = [
         &[Dispute, WinDispute, Webhook(1), ExpireKeys],
@@ -82,14 +81,7 @@ fn late_and_lost_webhooks_of_adyen_keep_both_invariants() {
             Restore,
         ],
         &[Dashboard(2_000), Cancel(0), Backup, Webhook(1), Restore],
-        &[
-            Dispute,
-            ExchangeDown(0),
-            Backup,
-            Webhook(0),
-            Webhook(0),
-            Restore,
-        ],
+        &[Dispute, ExchangeDown(0), Backup, Webhook(0), Webhook(0), Restore],
     ];
     for steps in stories {
         let (method, steps) = (Method::Adyen, steps.to_vec());
@@ -131,9 +123,7 @@ fn a_dashboard_refund_takes_valid_tickets_before_the_spent_credit_of_an_exchange
 
 /// A random sequence with many refunds in the dashboard, and many failures.
 fn eventful(seed: u64) -> Sequence {
-    let groups = [
-        PEOPLE, DELAYS, WEBHOOKS, DASHBOARD, DASHBOARD, FAILURES, FAILURES,
-    ];
+    let groups = [PEOPLE, DELAYS, WEBHOOKS, DASHBOARD, DASHBOARD, FAILURES, FAILURES];
     Sequence::random(seed, &[Method::Stripe], &groups)
 }
 
@@ -148,10 +138,7 @@ fn planted_bugs_violate_an_invariant() {
             Bug::ReplacementNotMatched,
             &[Refund(0), Dashboard(2_000), Webhook(1), FailRefund(1)],
         ),
-        (
-            Bug::FailedRefundCounts,
-            &[Dashboard(2_000), Webhook(0), FailRefund(0)],
-        ),
+        (Bug::FailedRefundCounts, &[Dashboard(2_000), Webhook(0), FailRefund(0)]),
         (Bug::PartialRefundVoids, &eventful(1_081).steps),
         (
             Bug::CreditOutlivesRefund,
@@ -178,9 +165,7 @@ fn planted_bugs_violate_an_invariant() {
 fn a_random_search_finds_the_planted_bugs() {
     assert_detected(&bugs_of("outflows"), 2_000, |seed| {
         let is_found = run(&eventful(seed)).result.is_err();
-        is_found
-            .then(|| eprintln!("found by seed {seed}"))
-            .is_some()
+        is_found.then(|| eprintln!("found by seed {seed}")).is_some()
     });
 }
 

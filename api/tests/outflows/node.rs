@@ -72,9 +72,7 @@ impl Node {
             // The next round repeats it while a report is missing, or the provider is down.
             let (Ok(_) | Err(_)) = Box::pin(reconcile(context, &mut self.reports)).await;
         }
-        Box::pin(follow_up(context))
-            .await
-            .expect("all groups answer");
+        Box::pin(follow_up(context)).await.expect("all groups answer");
         Box::pin(self.inbox.apply_stored(context)).await;
         Box::pin(end_expired_suspensions(context)).await;
         Box::pin(self.doubts.decide_due(context)).await;
@@ -104,9 +102,6 @@ impl Node {
     }
 
     pub fn is_reconciling(&self) -> bool {
-        read_catalogue(
-            &*self.server.context.backend,
-            Catalogue::awaits_reconciliation,
-        )
+        read_catalogue(&*self.server.context.backend, Catalogue::awaits_reconciliation)
     }
 }

@@ -99,9 +99,7 @@ impl Oracle {
     pub fn describe(&self, returned: Returned) -> String {
         let (counts, due, transferred) = (&self.counts, self.due(), self.transferred);
         let (cash, credit, spent) = (counts.cash, counts.credit, counts.credit_spent);
-        format!(
-            "due {due}, {returned:?}, transferred {transferred}, cash {cash}, credit {credit}, spent {spent}"
-        )
+        format!("due {due}, {returned:?}, transferred {transferred}, cash {cash}, credit {credit}, spent {spent}")
     }
 
     fn due(&self) -> u64 {

@@ -2,9 +2,7 @@
 //!
 //! A clerk pays what Usher's answer or the order's page states.
 
-use ::after_sale::restore::{
-    Decision, OpenDecision, Question, TicketChoice, decide, open_decisions,
-};
+use ::after_sale::restore::{Decision, OpenDecision, Question, TicketChoice, decide, open_decisions};
 use serde_json::{Value, json};
 use test_server::best_in;
 
@@ -113,10 +111,7 @@ impl World {
     /// The second date stays on sale once credit has paid for it, because the oracle does not follow those tickets.
     pub async fn cancel(&mut self, date: usize) -> Option<()> {
         (date == 0 || self.oracle.counts.credit_spent == 0).then_some(())?;
-        let (path, order) = (
-            format!("events/{}/sale", self.dates[date]),
-            self.order.clone(),
-        );
+        let (path, order) = (format!("events/{}/sale", self.dates[date]), self.order.clone());
         let cancel = json!({"action": "cancel"});
         accepted(self.clerk().send("PATCH", &path, cancel).await)?;
         self.end_tickets(|it| (it.order == order) == (date == 0));
@@ -170,12 +165,7 @@ impl World {
         let spend = json!({"spend": true});
         let applied = buyer.post(&format!("{path}/credit"), spend).await;
         let is_covered = applied.is_some_and(|it| it["price"]["amount"] == 0);
-        if !is_covered
-            || buyer
-                .post(&format!("{path}/pay"), json!({}))
-                .await
-                .is_none()
-        {
+        if !is_covered || buyer.post(&format!("{path}/pay"), json!({})).await.is_none() {
             let hold = format!("{path}/hold");
             buyer.send("DELETE", &hold, Value::Null).await.expect(200);
             return None;
@@ -191,16 +181,10 @@ impl World {
     pub async fn decide(&mut self) -> Option<()> {
         let context = &self.node.server.context;
         let open = open_decisions(context).expect("all shards are local");
-        for OpenDecision {
-            order, question, ..
-        } in &open
-        {
+        for OpenDecision { order, question, .. } in &open {
             let was_requested = |choice: &TicketChoice| {
                 let ticket = &self.oracle.counts.tickets[usize::from(choice.place)];
-                self.oracle
-                    .requested
-                    .contains(&ticket.id)
-                    .then_some(choice.place)
+                self.oracle.requested.contains(&ticket.id).then_some(choice.place)
             };
             let decision = match question {
                 Question::WhichTickets { tickets, .. } => {
@@ -225,9 +209,7 @@ impl World {
         };
         for debit in items(&clerk.get("organizer/bank").await["entries"]) {
             let purpose = text(&debit["party"]["text"]);
-            let named = items(&debit["order_ids"])
-                .map(text)
-                .find(|it| purpose.contains(it));
+            let named = items(&debit["order_ids"]).map(text).find(|it| purpose.contains(it));
             let order = named.unwrap_or(&self.order);
             decide(debit, json!({"action": "refund", "order": order})).await;
         }

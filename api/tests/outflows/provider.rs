@@ -73,11 +73,7 @@ impl<A> StandIn<A> {
     }
 
     /// The status and body that reach the gateway.
-    pub fn transmit<B: Default>(
-        &self,
-        method: &str,
-        answer: impl FnOnce() -> (u16, B),
-    ) -> Option<(u16, B)> {
+    pub fn transmit<B: Default>(&self, method: &str, answer: impl FnOnce() -> (u16, B)) -> Option<(u16, B)> {
         let mut faults = self.lock_faults();
         if faults.is_down {
             return Some((429, B::default()));

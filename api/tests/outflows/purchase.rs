@@ -109,10 +109,7 @@ impl World {
         self.reference = text(&chosen.expect(200)["bank_transfer"]["reference"]).to_owned();
         let (price, now_s) = (PRICE.cast_signed(), server.now_s());
         self.bank.book(price, &self.reference, "NOTPROVIDED", now_s);
-        assert_eq!(
-            self.clerk().import(self.bank.statement()).await["booked"],
-            1
-        );
+        assert_eq!(self.clerk().import(self.bank.statement()).await["booked"], 1);
         self.node.work().await;
     }
 }

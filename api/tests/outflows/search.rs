@@ -132,10 +132,7 @@ impl Search {
                 if !branches.contains(&branch) {
                     continue;
                 }
-                eprintln!(
-                    "{method:?}: branch {branch} {steps:?} begins; {}",
-                    self.summary()
-                );
+                eprintln!("{method:?}: branch {branch} {steps:?} begins; {}", self.summary());
             }
             let sequence = Sequence { method, steps };
             let (run, steps) = (self.check(&sequence, "enumeration"), sequence.steps);
@@ -176,9 +173,6 @@ impl Search {
     #[track_caller]
     pub fn assert_no_violation(&self) {
         let (summary, kinds) = (self.summary(), self.findings.len());
-        assert!(
-            self.failure_count == 0,
-            "{summary}; {kinds} are shrunk above"
-        );
+        assert!(self.failure_count == 0, "{summary}; {kinds} are shrunk above");
     }
 }

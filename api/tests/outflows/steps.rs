@@ -142,8 +142,8 @@ impl Step {
     /// Whether the step can have an effect on a purchase with this payment method.
     pub fn suits(self, method: Method) -> bool {
         match self {
-            Dashboard(_) | FailRefund(_) | Dispute | WinDispute | LoseAnswer | Outage
-            | ExpireKeys | Webhook(_) | RepeatWebhook(_) => method != Method::Transfer,
+            Dashboard(_) | FailRefund(_) | Dispute | WinDispute | LoseAnswer | Outage | ExpireKeys | Webhook(_)
+            | RepeatWebhook(_) => method != Method::Transfer,
             PayoutFile => method == Method::Transfer,
             _ => true,
         }
@@ -151,9 +151,7 @@ impl Step {
 
     pub fn ticket(self) -> Option<usize> {
         match self {
-            Refund(it) | RefundAndPay(it) | Return(it) | ExchangeDown(it) | ExchangeUp(it) => {
-                Some(it)
-            }
+            Refund(it) | RefundAndPay(it) | Return(it) | ExchangeDown(it) | ExchangeUp(it) => Some(it),
             _ => None,
         }
     }

@@ -37,10 +37,7 @@ impl StandIn<Account> {
 }
 
 impl Transport for StandIn<Account> {
-    fn send<'a>(
-        &'a self,
-        sent: service_client::Request<'a>,
-    ) -> BoxFuture<'a, Option<(u16, Value)>> {
+    fn send<'a>(&'a self, sent: service_client::Request<'a>) -> BoxFuture<'a, Option<(u16, Value)>> {
         let headers = sent.headers.iter();
         let headers = String::from_iter(headers.map(|(name, it)| format!("{name}: {it}\r\n")));
         let body = String::from_utf8_lossy(sent.body);

@@ -16,12 +16,7 @@ use super::webhooks::{Cause, Webhooks};
 
 const WAIT: Duration = Duration::from_mins(2);
 /// The pauses before the rest. They outlast the longest pause between two tries of a refund, and a suspension at Adyen.
-const PAUSES: [Duration; 4] = [
-    WAIT,
-    Duration::from_hours(25),
-    Duration::from_hours(11 * 24),
-    WAIT,
-];
+const PAUSES: [Duration; 4] = [WAIT, Duration::from_hours(25), Duration::from_hours(11 * 24), WAIT];
 /// More than the tries of a refund.
 const ROUNDS_MAX: usize = 20;
 
@@ -85,8 +80,7 @@ impl World {
             _ => before,
         };
         let refused = if has_happened { "" } else { " is refused" };
-        self.check_effects(&before, &format!("{step:?}{refused}"))
-            .await?;
+        self.check_effects(&before, &format!("{step:?}{refused}")).await?;
         Ok(has_happened)
     }
 
@@ -152,9 +146,7 @@ impl World {
         let valid = |at: usize| counts.tickets.get(at).filter(|it| !it.has_ended);
         match step {
             Step::Refund(at) | Step::RefundAndPay(at) | Step::Return(at) => valid(at).is_some(),
-            Step::ExchangeDown(at) | Step::ExchangeUp(at) => {
-                valid(at).is_some_and(|it| it.order == self.order)
-            }
+            Step::ExchangeDown(at) | Step::ExchangeUp(at) => valid(at).is_some_and(|it| it.order == self.order),
             Step::RefundAgain(at) => valid(at).is_none(),
             Step::SpendCredit => counts.credit >= FOR_CREDIT.1,
             Step::FailRefund(at) => self.live_refund(at).is_some(),
@@ -186,9 +178,7 @@ impl World {
     fn move_money(&self, step: Step) -> bool {
         match step {
             Step::Dashboard(amount) => return self.provider.refund_in_dashboard(amount),
-            Step::FailRefund(at) => self
-                .provider
-                .fail_refund(self.live_refund(at).expect("it is possible")),
+            Step::FailRefund(at) => self.provider.fail_refund(self.live_refund(at).expect("it is possible")),
             Step::Dispute => self.provider.dispute(),
             Step::WinDispute => self.provider.win_dispute(),
             _ => unreachable!("{step:?} moves no money at the provider"),
@@ -230,8 +220,7 @@ impl World {
         let has_refunded = self.webhooks.collect(&*self.provider, Cause::Usher);
 
         let (oracle, returned) = (&self.oracle, self.webhooks.returned());
-        self.trace
-            .push(format!("{cause}: {}", oracle.describe(returned)));
+        self.trace.push(format!("{cause}: {}", oracle.describe(returned)));
         let (now, then) = (&oracle.counts, &before.counts);
         if has_refunded || oracle.transferred > before.transferred || now.credit > then.credit {
             oracle.check_outflow(returned)?;
@@ -278,8 +267,7 @@ impl World {
             for _ in 0..ROUNDS_MAX {
                 let before = self.oracle.clone();
                 self.pass(pause).await;
-                self.check_effects(&before, &format!("{pause:?} pass"))
-                    .await?;
+                self.check_effects(&before, &format!("{pause:?} pass")).await?;
                 self.deliver_all().await?;
                 if self.oracle.was_restored {
                     self.take(Step::Decide).await?;

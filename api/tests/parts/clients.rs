@@ -37,9 +37,7 @@ fn a_client_gets_a_limited_number_of_codes_within_ten_minutes() {
     let ask = |clients: &Clients, peer, at_s: u64| {
         let (extensions, headers) = request("10.0.0.1", peer);
         let at = Timestamp(at_s * 1_000);
-        clients
-            .request_code(&extensions, &headers, CodeCount::Add, at)
-            .is_ok()
+        clients.request_code(&extensions, &headers, CodeCount::Add, at).is_ok()
     };
     let (enforced, _) = clients(Some(&["10.0.0.0/8"]));
     assert!(ask(&enforced, "192.0.2.1", 0) && ask(&enforced, "192.0.2.2", 599));
@@ -56,19 +54,10 @@ fn a_client_has_a_limited_number_of_connections_at_a_time() {
     let first = connect("192.0.2.1").expect("below the limit");
     let _second = connect("192.0.2.1").expect("at the limit");
     assert!(connect("192.0.2.1").is_err());
-    assert!(
-        connect("192.0.2.2").is_ok(),
-        "another client is not affected"
-    );
+    assert!(connect("192.0.2.2").is_ok(), "another client is not affected");
     drop(first);
-    assert!(
-        connect("192.0.2.1").is_ok(),
-        "a closed connection is free again"
-    );
-    assert!(
-        connect("192.0.2.1").is_ok(),
-        "a refused connection was not counted"
-    );
+    assert!(connect("192.0.2.1").is_ok(), "a closed connection is free again");
+    assert!(connect("192.0.2.1").is_ok(), "a refused connection was not counted");
 }
 
 #[test]
@@ -81,10 +70,7 @@ fn behind_a_trusted_proxy_the_running_requests_of_each_client_are_limited() {
         let (extensions, headers) = request(peer, client);
         clients.begin_request(&extensions, &headers)
     };
-    let _running = [
-        begin("10.0.0.1", "192.0.2.1"),
-        begin("10.0.0.1", "192.0.2.1"),
-    ];
+    let _running = [begin("10.0.0.1", "192.0.2.1"), begin("10.0.0.1", "192.0.2.1")];
     assert!(begin("10.0.0.1", "192.0.2.1").is_err());
     assert!(
         begin("10.0.0.1", "203.0.113.9, 192.0.2.1").is_err(),
@@ -111,10 +97,7 @@ fn loopback_is_trusted_by_default_and_a_proxy_that_names_no_client_is_not_limite
         assert!(open("203.0.113.9").is_err(), "{proxy}");
         assert!(matches!(open("192.0.2.1"), Ok(Some(_))), "{proxy}");
         let unnamed = [open(""), open("")];
-        assert!(
-            unnamed.iter().all(|slot| matches!(slot, Ok(None))),
-            "{proxy}"
-        );
+        assert!(unnamed.iter().all(|slot| matches!(slot, Ok(None))), "{proxy}");
         // All buyers would count as one if these are a tunnel or a load balancer.
         for reported in [
             "127.0.0.1",

@@ -9,10 +9,7 @@ fn client(peer: &str, headers: &'static str) -> String {
     for line in headers.lines() {
         let (name, value) = line.split_once(": ").expect("a header");
         let name = HeaderName::from_static(name);
-        let latin_1: Vec<u8> = value
-            .chars()
-            .map(|it| it.try_into().expect("Latin-1"))
-            .collect();
+        let latin_1: Vec<u8> = value.chars().map(|it| it.try_into().expect("Latin-1")).collect();
         map.append(name, HeaderValue::from_bytes(&latin_1).expect("a value"));
     }
     let trusted = ["10.0.0.0/8", "fd00::/8"].map(|block| block.parse().expect("a block"));
@@ -24,11 +21,7 @@ fn the_client_is_the_last_address_that_is_not_a_trusted_proxy() {
     for (peer, headers, expected) in [
         // A client cannot choose its address, neither directly nor in what a proxy appends to.
         ("192.0.2.1", "x-forwarded-for: 203.0.113.9", "192.0.2.1"),
-        (
-            "10.0.0.1",
-            "x-forwarded-for: 203.0.113.9, 192.0.2.1",
-            "192.0.2.1",
-        ),
+        ("10.0.0.1", "x-forwarded-for: 203.0.113.9, 192.0.2.1", "192.0.2.1"),
         (
             "10.0.0.1",
             "x-forwarded-for: 203.0.113.9\nx-forwarded-for: 192.0.2.1, 10.0.0.2",
@@ -40,16 +33,8 @@ fn the_client_is_the_last_address_that_is_not_a_trusted_proxy() {
         ("10.0.0.1", "", "10.0.0.1"),
         ("10.0.0.1", "x-forwarded-for: 10.0.0.3", "10.0.0.3"),
         // An entry that is not an address ends the chain.
-        (
-            "10.0.0.1",
-            "x-forwarded-for: 192.0.2.1, unknown, 10.0.0.2",
-            "10.0.0.2",
-        ),
-        (
-            "10.0.0.1",
-            "x-forwarded-for: [2001:db8::1]:4711",
-            "2001:db8::1",
-        ),
+        ("10.0.0.1", "x-forwarded-for: 192.0.2.1, unknown, 10.0.0.2", "10.0.0.2"),
+        ("10.0.0.1", "x-forwarded-for: [2001:db8::1]:4711", "2001:db8::1"),
         (
             "fd00::1",
             "forwarded: for=192.0.2.60;proto=http;by=203.0.113.43",

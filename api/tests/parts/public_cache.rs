@@ -44,11 +44,7 @@ impl Origin {
 
     async fn number(&self, target: &str, head: Builder, padding: usize) -> u32 {
         let response = self.answer(request(target, &[]), head, padding).await;
-        response.headers()["fetch"]
-            .to_str()
-            .unwrap()
-            .parse()
-            .unwrap()
+        response.headers()["fetch"].to_str().unwrap().parse().unwrap()
     }
 }
 

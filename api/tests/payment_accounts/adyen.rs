@@ -149,8 +149,7 @@ impl Sale {
     /// Sends all events so far from the newest to the oldest, and then in their order.
     async fn send_all(&self) {
         let events = self.events();
-        self.send(&Vec::from_iter(events.iter().rev().cloned()))
-            .await;
+        self.send(&Vec::from_iter(events.iter().rev().cloned())).await;
         self.send(&events).await;
     }
 
@@ -178,8 +177,7 @@ impl Sale {
         let payment = self.pay(&page, method).payment;
         self.send_all().await;
         if method == "visa" {
-            self.send(&[self.await_event("CAPTURE", &payment).await])
-                .await;
+            self.send(&[self.await_event("CAPTURE", &payment).await]).await;
         }
         order.becomes("paid").await;
         (order, payment)
@@ -236,9 +234,7 @@ impl Order<'_> {
 
     fn read<T>(&self, read: impl FnOnce(&Ledger, OrderId) -> T) -> T {
         let id = text::parse_order(&self.id).expect("an id");
-        self.server
-            .backend
-            .read_ledger(id.home(), |it| read(it, id))
+        self.server.backend.read_ledger(id.home(), |it| read(it, id))
     }
 
     /// What is returned, and how much of that is pending and owed.
@@ -286,27 +282,14 @@ async fn a_page_is_paid_once_and_second_and_late_payments_are_returned() {
     sale.send_all().await;
     assert_eq!(
         [&paid.payment, &second, &late].map(|it| sale.books(it)),
-        [
-            (State::Captured, 10_000),
-            (State::Captured, 0),
-            (State::Cancelled, 0)
-        ]
+        [(State::Captured, 10_000), (State::Captured, 0), (State::Cancelled, 0)]
     );
-    assert_eq!(
-        [ann.money("paid").await, ann.money("returned").await],
-        [10_000, 0]
-    );
-    assert_eq!(
-        ben.show().await["ticket_ids"]
-            .as_array()
-            .map_or(0, Vec::len),
-        0
-    );
+    assert_eq!([ann.money("paid").await, ann.money("returned").await], [10_000, 0]);
+    assert_eq!(ben.show().await["ticket_ids"].as_array().map_or(0, Vec::len), 0);
 }
 
 #[tokio::test]
-async fn the_failed_return_of_a_second_payment_is_requested_again_once_adyen_no_longer_repeats_it()
-{
+async fn the_failed_return_of_a_second_payment_is_requested_again_once_adyen_no_longer_repeats_it() {
     let sale = Sale::start().await;
     for (row, is_repeated) in [(1, false), (2, true)] {
         let (_, page) = sale.open_page(row).await;
@@ -390,33 +373,21 @@ async fn failed_captures_and_chargebacks_are_posted_in_any_order() {
     sale.account().fail_capture_with(&payment, failure).unwrap();
     sale.send_all().await;
     ann.becomes("refunded").await;
-    assert_eq!(
-        [ann.money("failed").await, ann.money("owed").await],
-        [10_000, 0]
-    );
+    assert_eq!([ann.money("failed").await, ann.money("owed").await], [10_000, 0]);
     // The money arrives after all. The tickets are void, so it is owed.
     sale.account().recapture(&payment).unwrap();
     sale.send_all().await;
-    assert_eq!(
-        [ann.money("failed").await, ann.money("owed").await],
-        [0, 10_000]
-    );
+    assert_eq!([ann.money("failed").await, ann.money("owed").await], [0, 10_000]);
 
     let (ben, payment) = sale.buy(2, "visa").await;
     let before = alarms(&sale.server).await;
-    sale.account()
-        .fail_capture_because(&payment, TECHNICAL_ISSUE)
-        .unwrap();
-    sale.send(&[sale.await_event("CAPTURE_FAILED", &payment).await])
-        .await;
+    sale.account().fail_capture_because(&payment, TECHNICAL_ISSUE).unwrap();
+    sale.send(&[sale.await_event("CAPTURE_FAILED", &payment).await]).await;
     assert_eq!(alarms(&sale.server).await, before + 1);
     sale.account().recapture(&payment).unwrap();
     sale.send_all().await;
     assert_eq!(ben.show().await["status"], "paid");
-    assert_eq!(
-        [ben.money("failed").await, ben.money("returned").await],
-        [0, 0]
-    );
+    assert_eq!([ben.money("failed").await, ben.money("returned").await], [0, 0]);
     assert_eq!(ben.show().await["disputes"], Value::Null);
 
     for (row, is_overtaken) in [(3, false), (4, true)] {
@@ -464,9 +435,7 @@ async fn a_report_adds_what_lost_webhooks_have_stated_and_nothing_twice() {
     for (row, amount) in [(3, 1_000), (4, 10_000)] {
         let (order, page) = sale.open_page(row).await;
         let payment = sale.pay(&page, "ideal").payment;
-        sale.account()
-            .refund_in_customer_area(&payment, amount)
-            .unwrap();
+        sale.account().refund_in_customer_area(&payment, amount).unwrap();
         refunded.push((order, payment, amount));
     }
     sale.restore().await;
@@ -486,16 +455,14 @@ async fn later_events_decide_about_calls_whose_own_result_is_missing_or_a_refusa
     sale.send_all().await;
     sale.await_event("CAPTURE", &payment).await;
     sale.account().charge_back(&payment, 4_000).unwrap();
-    sale.send(&[sale.await_event("CHARGEBACK", &payment).await])
-        .await;
+    sale.send(&[sale.await_event("CHARGEBACK", &payment).await]).await;
     assert_eq!(ann.money("charged_back").await, 4_000);
 
     let (ben, page) = sale.open_page(2).await;
     sale.account().capture_refusal = Some("Transaction is expired".to_owned());
     let payment = sale.pay(&page, "visa").payment;
     sale.send_all().await;
-    sale.send(&[sale.await_event("CAPTURE", &payment).await])
-        .await;
+    sale.send(&[sale.await_event("CAPTURE", &payment).await]).await;
     sale.await_event("CANCEL_OR_REFUND", &payment).await;
     assert_eq!(sale.books(&payment), (State::Cancelled, 0));
     assert_ne!(ben.show().await["status"], "paid");
@@ -511,9 +478,7 @@ async fn later_events_decide_about_calls_whose_own_result_is_missing_or_a_refusa
 
     // The money has gone back with a refund that Usher does not know yet, so the debt is held until its webhook covers it.
     let (cem, payment) = sale.buy(5, "ideal").await;
-    sale.account()
-        .refund_in_customer_area(&payment, 10_000)
-        .unwrap();
+    sale.account().refund_in_customer_area(&payment, 10_000).unwrap();
     let tickets = cem.show().await["ticket_ids"].clone();
     cem.refund(json!({"ticket_ids": [tickets[0]]})).await;
     let refusal = || sale.events().pop().filter(|it| !it.success);
@@ -530,14 +495,9 @@ async fn later_events_decide_about_calls_whose_own_result_is_missing_or_a_refusa
 #[tokio::test]
 async fn refunds_count_once_and_become_debts_when_they_fail() {
     let sale = Sale::start().await;
-    let figures =
-        async |order: &Order<'_>| [order.money("returned").await, order.money("owed").await];
+    let figures = async |order: &Order<'_>| [order.money("returned").await, order.money("owed").await];
     let (ann, payment) = sale.buy(1, "ideal").await;
-    let by_hand = |amount| {
-        sale.account()
-            .refund_in_customer_area(&payment, amount)
-            .unwrap()
-    };
+    let by_hand = |amount| sale.account().refund_in_customer_area(&payment, amount).unwrap();
     let [first, _] = [1_000, 1_000].map(by_hand);
     sale.send_all().await;
     assert_eq!(figures(&ann).await, [2_000, 0]);
@@ -547,10 +507,7 @@ async fn refunds_count_once_and_become_debts_when_they_fail() {
     assert_eq!(figures(&ann).await, [1_000, 0]);
     // This one is reversed before it is reported, so it voids no ticket.
     let (ben, payment) = sale.buy(2, "ideal").await;
-    let refund = sale
-        .account()
-        .refund_in_customer_area(&payment, 10_000)
-        .unwrap();
+    let refund = sale.account().refund_in_customer_area(&payment, 10_000).unwrap();
     sale.account().reverse_refund(&refund).unwrap();
     sale.send_all().await;
     assert_eq!(ben.show().await["status"], "paid");
@@ -569,21 +526,15 @@ async fn refunds_count_once_and_become_debts_when_they_fail() {
     let refund = sale.await_event("REFUND", &payment).await;
     until("pending", async || cem.money("pending").await == 5_000).await;
     sale.send_all().await;
-    assert_eq!(
-        (figures(&cem).await, cem.money("pending").await),
-        ([5_000, 0], 0)
-    );
-    sale.account()
-        .fail_refund_with(&refund.reference, failure)
-        .unwrap();
+    assert_eq!((figures(&cem).await, cem.money("pending").await), ([5_000, 0], 0));
+    sale.account().fail_refund_with(&refund.reference, failure).unwrap();
     sale.send_all().await;
     assert_eq!(figures(&cem).await, [5_000, 5_000]);
     sale.account().repeat_refund(&refund.reference).unwrap();
     sale.send_all().await;
     assert_eq!(figures(&cem).await, [5_000, 0]);
     let (dan, payment) = sale.buy(4, "visa").await;
-    sale.account().refund_refusal =
-        Some("The maximum period for this operation has expired".into());
+    sale.account().refund_refusal = Some("The maximum period for this operation has expired".into());
     dan.refund(Value::Null).await;
     sale.await_event("CANCEL_OR_REFUND", &payment).await;
     sale.send_all().await;

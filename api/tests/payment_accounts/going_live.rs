@@ -59,21 +59,14 @@ async fn live_keys_void_what_test_money_has_bought_and_nothing_else(placement: P
     // The clerk takes €10 in cash for the dearer seat.
     let exchanged = dates.exchange(&dates.request(1, "A-1-3", 11_000)).await;
     let in_cash = dates
-        .sell_for_cash(
-            &gala,
-            json!({"tickets": [{"count": 1}], "seat_ids": ["A-2-2"]}),
-        )
+        .sell_for_cash(&gala, json!({"tickets": [{"count": 1}], "seat_ids": ["A-2-2"]}))
         .await;
 
     // A test ticket of €50 becomes credit, of which €30 buy another one.
     let ben = server.sign_in("ben@example.org").await;
     let (returned, tickets) = server.buy(&gala, &ben, ["A-1-2"]).await;
-    let for_credit =
-        json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
-    server
-        .post("/api/v1/returns", &ben, for_credit)
-        .await
-        .expect(202);
+    let for_credit = json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
+    server.post("/api/v1/returns", &ben, for_credit).await.expect(202);
     becomes(server, &returned, &ben, "refunded").await;
     let by_credit = server.reserve(&gala, &ben, ["B-1-1"]).await;
     let spend = json!({"spend": true});
@@ -122,16 +115,11 @@ async fn live_keys_void_what_test_money_has_bought_and_nothing_else(placement: P
         .expect(202);
     tokio::time::sleep(Duration::from_millis(100)).await;
     for _ in 0..2 {
-        void_after_going_live(&server.context)
-            .await
-            .expect("all are void");
+        void_after_going_live(&server.context).await.expect("all are void");
     }
 
     assert_eq!(dates.get("organizer/test-orders").await["total"], 0);
-    assert_eq!(
-        server.gateway.refund_calls.lock().expect("no panics").len(),
-        0
-    );
+    assert_eq!(server.gateway.refund_calls.lock().expect("no panics").len(), 0);
     for order in &doomed {
         let status = dates.get(&format!("orders/{order}")).await["status"].take();
         assert!(
@@ -140,17 +128,10 @@ async fn live_keys_void_what_test_money_has_bought_and_nothing_else(placement: P
         );
     }
     for order in [order_id(&unmarked), in_cash, order_id(&real)] {
-        assert_eq!(
-            dates.get(&format!("orders/{order}")).await["status"],
-            "paid"
-        );
+        assert_eq!(dates.get(&format!("orders/{order}")).await["status"], "paid");
         assert!(!receipt_numbers(&dates, &order).await[0].contains("TEST"));
     }
-    assert_eq!(
-        dates.money(&exchanged, "owed").await,
-        1_000,
-        "only the cash"
-    );
+    assert_eq!(dates.money(&exchanged, "owed").await, 1_000, "only the cash");
     assert_eq!(
         server.get("/api/v1/credit", &ben).await.expect(200)["credit"],
         json!([])
@@ -187,9 +168,7 @@ async fn test_orders_become_void_when_a_shop_gives_up_its_provider() {
 
     set_mode(&server, AccountMode::Unstated);
     *server.gateway.is_unavailable.lock().expect("no panics") = true;
-    void_after_going_live(&server.context)
-        .await
-        .expect("it is void");
+    void_after_going_live(&server.context).await.expect("it is void");
     becomes(&server, &test, &ann, "refunded").await;
     becomes(&server, &unmarked, &ann, "paid").await;
 }

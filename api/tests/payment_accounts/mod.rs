@@ -27,11 +27,7 @@ use test_server::{LocalBackend, ScriptedGateway, TestServer};
 use crate::after_sale::becomes;
 
 /// A request to pay waits only briefly, because many payments here stay open.
-async fn start(
-    backend: Arc<LocalBackend>,
-    fallback: Option<&str>,
-    named: Vec<NamedAccount>,
-) -> TestServer {
+async fn start(backend: Arc<LocalBackend>, fallback: Option<&str>, named: Vec<NamedAccount>) -> TestServer {
     let wait = Duration::from_millis(100);
     TestServer::with_accounts(backend, fallback, named, |it| it.limits.pay_wait = wait).await
 }
@@ -129,10 +125,7 @@ impl<'a> Order<'a> {
     async fn refund(&self, request: Value) {
         let operator = self.server.token("otto", "operator").await;
         let path = format!("{}/refund", self.path);
-        self.server
-            .post(&path, &operator, request)
-            .await
-            .expect(202);
+        self.server.post(&path, &operator, request).await.expect(202);
     }
 
     /// An amount of the order's money, as its organizer sees it.
@@ -154,10 +147,7 @@ async fn the_second_account_takes_new_payments_but_none_with_an_unknown_outcome(
     *first.lost.lock().unwrap() = vec![true];
     *first.down.lock().unwrap() = true;
     ann.pay_at(None).await.expect(202);
-    until("in doubt", async || {
-        ann.attempt().is_some_and(|it| it.unknown)
-    })
-    .await;
+    until("in doubt", async || ann.attempt().is_some_and(|it| it.unknown)).await;
     server.backend.advance(4_000);
 
     let ben = Order::reserve(&server, &event, 2).await;
@@ -167,27 +157,18 @@ async fn the_second_account_takes_new_payments_but_none_with_an_unknown_outcome(
     assert_eq!(refused["account"], "b");
     assert_eq!(ben.attempt(), None);
     ben.buy_at(Some("b")).await;
-    assert_eq!(
-        ann.pay_at(Some("b")).await.expect(202)["status"],
-        "processing"
-    );
+    assert_eq!(ann.pay_at(Some("b")).await.expect(202)["status"], "processing");
 
     *first.down.lock().unwrap() = false;
     ann.becomes("paid").await;
     let payments = |it: &ScriptedGateway| ProviderState::ALL.map(|state| it.count(state));
-    assert_eq!(
-        [payments(first), payments(&second)],
-        [[0, 1, 0, 0, 0, 0, 0]; 2]
-    );
+    assert_eq!([payments(first), payments(&second)], [[0, 1, 0, 0, 0, 0, 0]; 2]);
     server.backend.advance(1_000);
     let cem = Order::reserve(&server, &event, 3).await;
     assert_eq!(cem.show().await["payment_account"], DEFAULT_ACCOUNT);
 
     ben.refund(Value::Null).await;
-    until("refunded", async || {
-        second.count(ProviderState::Refunded) == 1
-    })
-    .await;
+    until("refunded", async || second.count(ProviderState::Refunded) == 1).await;
     assert_eq!(*first.refund_calls.lock().unwrap(), []);
 }
 
@@ -211,15 +192,9 @@ async fn a_house_is_paid_at_its_own_account_and_only_that_account_can_report_abo
     for (order, foreign, own) in [(&ann, "default", "opera"), (&ben, "opera", "default")] {
         assert_eq!(order.show().await["payment_account"], own);
         let refused = order.pay_at(Some(foreign)).await;
-        assert_eq!(
-            refused.refused(409, "PAYMENT_ACCOUNT_UNAVAILABLE")["account"],
-            own
-        );
+        assert_eq!(refused.refused(409, "PAYMENT_ACCOUNT_UNAVAILABLE")["account"], own);
         let disguised = json!({"payment_method": format!("account:{foreign}:pm_ok")});
-        order
-            .post("pay", disguised)
-            .await
-            .refused(422, "FIELD_INVALID");
+        order.post("pay", disguised).await.refused(422, "FIELD_INVALID");
         order.buy_at(None).await;
     }
     let captured = [&own, &server.gateway].map(|it| it.count(ProviderState::Captured));
@@ -245,9 +220,7 @@ async fn a_house_is_paid_at_its_own_account_and_only_that_account_can_report_abo
     assert_eq!(ann.money("charged_back").await, 3_000);
 
     // A node without the account makes the refund nowhere, and raises the alarm until the account is back.
-    let Order {
-        id, path, buyer, ..
-    } = ann;
+    let Order { id, path, buyer, .. } = ann;
     drop(server);
     let server = start(backend.clone(), None, Vec::new()).await;
     let ann = Order {
@@ -264,10 +237,7 @@ async fn a_house_is_paid_at_its_own_account_and_only_that_account_can_report_abo
     assert!(problem.contains("opera"), "{problem}");
     drop(server);
     let _server = start(backend, None, opera()).await;
-    until("refunded", async || {
-        !own.refund_calls.lock().unwrap().is_empty()
-    })
-    .await;
+    until("refunded", async || !own.refund_calls.lock().unwrap().is_empty()).await;
     assert_eq!(own.refund_calls.lock().unwrap()[0].1, 7_000);
 }
 
@@ -336,10 +306,7 @@ async fn a_waiting_room_admits_at_the_rate_of_both_accounts_and_divides_its_buye
         join(format!("late-{number}")).await;
     }
     admit(2).await.expect(200);
-    until("a share at the second account", async || {
-        at_second().await > 0
-    })
-    .await;
+    until("a share at the second account", async || at_second().await > 0).await;
     assert!(at_second().await < orders.len());
     admit(1).await.expect(200);
     until("all at the first account", async || at_second().await == 0).await;

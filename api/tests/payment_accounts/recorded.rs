@@ -59,10 +59,7 @@ async fn a_renamed_account_takes_and_refunds_the_payments_of_its_recorded_houses
     answer.expect(200);
     assert_eq!(ann.money("charged_back").await, 3_000);
     ann.refund(Value::Null).await;
-    until("refunded", async || {
-        !own.refund_calls.lock().unwrap().is_empty()
-    })
-    .await;
+    until("refunded", async || !own.refund_calls.lock().unwrap().is_empty()).await;
 }
 
 #[tokio::test]
@@ -96,11 +93,7 @@ async fn only_another_id_stops_an_account_and_its_refusal_lets_another_node_take
     for (id, is_same) in [("acct_1", true), ("acct_2", false)] {
         let own = ScriptedGateway::new();
         *own.account_id.lock().unwrap() = Some(id.to_owned());
-        let accounts = Accounts::new(
-            ScriptedGateway::new(),
-            None,
-            vec![named("opera", own, &[None])],
-        );
+        let accounts = Accounts::new(ScriptedGateway::new(), None, vec![named("opera", own, &[None])]);
         accounts.follow(record(&with_opera("acct_1")));
         // The provider has not answered the request for the id yet.
         let is_used = || accounts.of_house(1).is_ok_and(|it| it.0.name == "opera");

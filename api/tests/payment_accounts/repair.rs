@@ -58,21 +58,14 @@ async fn an_unused_account_keeps_no_shard_closed() {
     let accounts = Accounts::new(ScriptedGateway::new(), Some("reserve".to_owned()), both());
     let backend = LocalBackend::with_catalogue(catalogue_with(&accounts), SHARDS, version::NEWEST);
     let server = start(backend, Some("reserve"), both()).await;
-    let is_closed = || {
-        server
-            .backend
-            .read_ledger(ShardId(1), |it| it.closed_since().is_some())
-    };
+    let is_closed = || server.backend.read_ledger(ShardId(1), |it| it.closed_since().is_some());
     let bank = back_office::bank_statements::Comparison(server.context.clone());
     server.backend.close_for_repair(ShardId(1));
     *spare.down.lock().unwrap() = true;
 
     *reserve.down.lock().unwrap() = true;
     let repaired = Box::pin(::after_sale::restore::repair_shards(&server.context, &bank)).await;
-    assert_eq!(
-        repaired.expect_err("it waits").cause,
-        "payment account reserve"
-    );
+    assert_eq!(repaired.expect_err("it waits").cause, "payment account reserve");
     assert!(is_closed());
 
     *reserve.down.lock().unwrap() = false;

@@ -5,8 +5,8 @@
 use std::collections::BTreeMap;
 
 use ::after_sale::restore::{
-    Decision, LossKind, Question, Refusal, Resume, Resumed, UnreadCause, awaits_payments, decide,
-    decisions_of, follow_up, losses, resume,
+    Decision, LossKind, Question, Refusal, Resume, Resumed, UnreadCause, awaits_payments, decide, decisions_of,
+    follow_up, losses, resume,
 };
 use api_types::problem::Code;
 use base::config::old_shop::OldShop;
@@ -126,23 +126,16 @@ impl Shop {
 
     fn questions(&self, id: &str) -> Vec<(Money, Question)> {
         let open = decisions_of(&self.server.context, parsed(id)).expect("a replica");
-        open.into_iter()
-            .map(|it| (it.amount, it.question))
-            .collect()
+        open.into_iter().map(|it| (it.amount, it.question)).collect()
     }
 
     fn is_held(&self, id: &str) -> bool {
         let id = parsed(id);
-        self.server
-            .backend
-            .read_ledger(id.home(), |it| it.is_suspended(id))
+        self.server.backend.read_ledger(id.home(), |it| it.is_suspended(id))
     }
 
     fn sale(&self, event: &str) -> Sale {
-        let record = self
-            .server
-            .state
-            .event(text::parse_event(event).expect("an id"));
+        let record = self.server.state.event(text::parse_event(event).expect("an id"));
         record.expect("an event").plan.rules.sale
     }
 }
@@ -175,21 +168,13 @@ async fn a_lost_refund_returns_with_its_ticket_and_one_without_a_ticket_needs_a_
     assert_eq!(shop.tickets(named).await.len(), 1);
     assert!(!shop.is_held(named) && shop.is_held(partial));
 
-    let [(Money(4_500), Question::WhichTickets { paid, tickets })] = &shop.questions(partial)[..]
-    else {
+    let [(Money(4_500), Question::WhichTickets { paid, tickets })] = &shop.questions(partial)[..] else {
         panic!("{:?}", shop.questions(partial))
     };
     let names = Vec::from_iter(tickets.iter().map(|it| it.name.as_str()));
-    assert_eq!(
-        (*paid, names),
-        (Money(10_000), vec!["B-left 2 1", "B-left 2 2"])
-    );
+    assert_eq!((*paid, names), (Money(10_000), vec!["B-left 2 1", "B-left 2 2"]));
     let answer = async |order: &str, places: &[u8]| {
-        let decided = decide(
-            context,
-            parsed(order),
-            Decision::RefundedTickets(places.into()),
-        );
+        let decided = decide(context, parsed(order), Decision::RefundedTickets(places.into()));
         decided.await.map_err(|problem| problem.code())
     };
     let kept = shop.tickets(partial).await[0].clone();
@@ -203,8 +188,7 @@ async fn a_lost_refund_returns_with_its_ticket_and_one_without_a_ticket_needs_a_
     // Open decisions do not delay the shop, and can be made afterwards.
     assert_eq!(shop.resume(Resume::default()).await.refusal, None);
     assert_eq!(answer(goodwill, &[]).await, Ok(()));
-    shop.provider
-        .fail_refund(failing, &fails, "expired_or_canceled_card");
+    shop.provider.fail_refund(failing, &fails, "expired_or_canceled_card");
     sale::payment_notices::read_payment(context, parsed(failing))
         .await
         .unwrap();
@@ -234,14 +218,9 @@ async fn a_refund_that_was_open_at_the_backup_is_sent_only_if_a_person_says_that
     assert_eq!(shop.resume(Resume::default()).await.refusal, None);
     shop.reconcile().await;
     for (order, decision) in [(&paid_out, Decision::PaidOut), (&owed, Decision::StillOwed)] {
-        assert_eq!(
-            shop.questions(order),
-            [(Money(5_000), Question::PaidOtherwise)]
-        );
+        assert_eq!(shop.questions(order), [(Money(5_000), Question::PaidOtherwise)]);
         assert_eq!(shop.refunded(order), 0);
-        decide(&shop.server.context, parsed(order), decision)
-            .await
-            .unwrap();
+        decide(&shop.server.context, parsed(order), decision).await.unwrap();
         assert!(!shop.is_held(order));
     }
     shop.await_refunded(&owed, 5_000).await;
@@ -260,10 +239,7 @@ async fn lost_payments_go_back_once_and_only_when_the_old_shop_has_stopped() {
     let shop = shop.restore(&backup, -1_000).await;
     let listed = Box::pin(losses(&shop.server.context)).await.unwrap();
     let lost = listed.lost_payments().map(|it| (it.order, it.amount));
-    let expected = [
-        (parsed(&whole), Money(10_000)),
-        (parsed(&part), Money(7_000)),
-    ];
+    let expected = [(parsed(&whole), Money(10_000)), (parsed(&part), Money(7_000))];
     assert_eq!(BTreeMap::from_iter(lost), BTreeMap::from(expected));
     assert!(
         listed
@@ -278,10 +254,7 @@ async fn lost_payments_go_back_once_and_only_when_the_old_shop_has_stopped() {
         ..Resume::default()
     };
     let refusal = async |options| shop.resume(options).await.refusal;
-    assert_eq!(
-        refusal(Resume::default()).await,
-        Some(Refusal::OldShopSells)
-    );
+    assert_eq!(refusal(Resume::default()).await, Some(Refusal::OldShopSells));
     assert_eq!(refusal(forced(0)).await, Some(Refusal::ListChanged));
     assert!(shop.provider.refund_calls.lock().unwrap().is_empty());
     assert_eq!(refusal(forced(listed.fingerprint())).await, None);
@@ -295,22 +268,13 @@ async fn lost_payments_go_back_once_and_only_when_the_old_shop_has_stopped() {
 #[tokio::test(start_paused = true)]
 async fn sales_wait_for_an_unreachable_provider_and_a_cancelled_event_stays_paused() {
     let shop = Shop::open().await;
-    let (event, cancelled) = (
-        shop.server.event(|_| ()).await,
-        shop.server.event(|_| ()).await,
-    );
+    let (event, cancelled) = (shop.server.event(|_| ()).await, shop.server.event(|_| ()).await);
     let refunded = shop.buy(&cancelled, 1).await;
     let backup = shop.server.backend.back_up();
     let lost = shop.buy(&event, 2).await;
     let operator = shop.server.token("otto", "operator").await;
-    let (path, cancel) = (
-        format!("/api/v1/events/{cancelled}/sale"),
-        json!({"action": "cancel"}),
-    );
-    shop.server
-        .patch(&path, &operator, cancel)
-        .await
-        .expect(200);
+    let (path, cancel) = (format!("/api/v1/events/{cancelled}/sale"), json!({"action": "cancel"}));
+    shop.server.patch(&path, &operator, cancel).await.expect(200);
     shop.order(&refunded, String::new()).refund(json!({})).await;
     shop.await_refunded(&refunded, 10_000).await;
     let shop = shop.restore(&backup, 0).await;
@@ -319,10 +283,7 @@ async fn sales_wait_for_an_unreachable_provider_and_a_cancelled_event_stays_paus
     *shop.provider.down.lock().unwrap() = true;
     let Resumed { losses, refusal } = shop.resume(Resume::default()).await;
     assert_eq!(refusal, Some(Refusal::ProviderUnreachable));
-    assert!(matches!(
-        losses.unread_accounts[0].cause,
-        UnreadCause::Unreachable(_)
-    ));
+    assert!(matches!(losses.unread_accounts[0].cause, UnreadCause::Unreachable(_)));
     let anyway = Resume {
         accepts_unread: true,
         ..Resume::default()
@@ -335,10 +296,7 @@ async fn sales_wait_for_an_unreachable_provider_and_a_cancelled_event_stays_paus
     shop.reconcile().await;
     Box::pin(follow_up(context)).await.unwrap();
     assert!(!awaits_payments(context));
-    assert_eq!(
-        (shop.sale(&event), shop.sale(&cancelled)),
-        (Sale::Open, Sale::Paused)
-    );
+    assert_eq!((shop.sale(&event), shop.sale(&cancelled)), (Sale::Open, Sale::Paused));
     shop.await_refunded(&lost, 10_000).await;
 }
 
@@ -379,10 +337,7 @@ async fn goodwill_waits_for_the_provider_and_is_paid_on_top_of_an_unreported_ref
     let operator = shop.server.token("otto", "operator").await;
     let path = format!("/api/v1/orders/{order}/refund");
     let grant = async || {
-        let (key, body) = (
-            "goodwill-of-ten-euros",
-            json!({"amount": {"amount": 1_000}}),
-        );
+        let (key, body) = ("goodwill-of-ten-euros", json!({"amount": {"amount": 1_000}}));
         shop.server.keyed(&path, &operator, key, body).await
     };
     *shop.provider.down.lock().unwrap() = true;

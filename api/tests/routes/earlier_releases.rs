@@ -52,9 +52,7 @@ async fn a_secret_decides_the_draw_of_an_earlier_event_and_everyone_can_check_it
         tokens.push(joined["queue_token"].as_str().expect("a token").to_owned());
     }
     server.open_sale(event, &olga).await;
-    server
-        .admitted(event, &server.token("ann", "buyer").await)
-        .await;
+    server.admitted(event, &server.token("ann", "buyer").await).await;
 
     let draw = document().await;
     assert_eq!(commitment(&bytes(&draw["secret"])), bytes(&published));
@@ -64,12 +62,7 @@ async fn a_secret_decides_the_draw_of_an_earlier_event_and_everyone_can_check_it
         for field in ["n", "root", "seed"] {
             assert_eq!(proof[field], draw[field], "{field}");
         }
-        let path: Vec<_> = proof["path"]
-            .as_array()
-            .expect("hashes")
-            .iter()
-            .map(bytes)
-            .collect();
+        let path: Vec<_> = proof["path"].as_array().expect("hashes").iter().map(bytes).collect();
         let leaf = merkle::leaf(u128::from_be_bytes(bytes(&proof["buyer"])), None);
         let index = proof["index"].as_u64().expect("a number");
         assert!(merkle::verify(leaf, index, 3, &path, &bytes(&draw["root"])));
@@ -85,18 +78,12 @@ async fn a_public_value_of_the_organizer_is_accepted_and_changes_nothing() {
     let olga = server.token("olga", "organizer").await;
     let mut event = example();
     event["queue"] = json!({"admit_per_minute": 600, "beacon": LOTTERY});
-    let created = server
-        .post("/api/v1/events", &olga, event)
-        .await
-        .expect(201);
+    let created = server.post("/api/v1/events", &olga, event).await.expect(201);
     assert_eq!(created["draw_commitment"], Value::Null);
     let event = created["event_id"].as_str().expect("an id");
     let path = format!("/api/v1/events/{event}/queue");
     let document = server.get(&path, "").await.expect(200);
-    assert_eq!(
-        (&document["beacon"], &document["draw"]),
-        (&json!("test"), &Value::Null)
-    );
+    assert_eq!((&document["beacon"], &document["draw"]), (&json!("test"), &Value::Null));
 }
 
 #[tokio::test]

@@ -65,21 +65,14 @@ async fn a_buyer_joins_waits_reserves_pays_and_holds_tickets_that_verify_offline
     assert_eq!(again, paid);
     assert_eq!(server.gateway.count(ProviderState::Captured), 1);
 
-    let keys = server
-        .get("/.well-known/usher-ticket-keys.json", "")
-        .await
-        .expect(200);
+    let keys = server.get("/.well-known/usher-ticket-keys.json", "").await.expect(200);
     let keys: TicketKeySet = serde_json::from_value(keys).expect("keys");
     let mut labels = Vec::new();
     for ticket in &tickets {
         let path = format!("/api/v1/tickets/{}", ticket.as_str().expect("an id"));
         let shown = server.get(&path, &ann).await.expect(200);
-        let payload =
-            verify(shown["token"].as_str().expect("a token"), &keys).expect("a genuine ticket");
-        assert_eq!(
-            (&json!(payload.t), &json!(payload.o)),
-            (ticket, &order["order_id"])
-        );
+        let payload = verify(shown["token"].as_str().expect("a token"), &keys).expect("a genuine ticket");
+        assert_eq!((&json!(payload.t), &json!(payload.o)), (ticket, &order["order_id"]));
         labels.push(payload.s);
         let qr = server.get(&format!("{path}/qr.svg"), &ann).await;
         assert_eq!(qr.header("content-type"), "image/svg+xml");
@@ -92,10 +85,7 @@ async fn a_buyer_joins_waits_reserves_pays_and_holds_tickets_that_verify_offline
     labels.sort();
     assert_eq!(labels, ["A-1-2", "A-1-3", "B-left-7-30", "Floor", "Floor"]);
 
-    let shown = server
-        .get(&format!("/api/v1/events/{event}"), "")
-        .await
-        .expect(200);
+    let shown = server.get(&format!("/api/v1/events/{event}"), "").await.expect(200);
     assert_eq!(shown["counts"]["sold"], 5);
     assert_eq!(shown["sale"], "open");
     let list = server.get("/api/v1/events", "").await.expect(200);
@@ -152,10 +142,7 @@ async fn the_same_key_gives_the_same_order_and_another_body_is_refused() {
         .keyed("/api/v1/events", &organizer, "e", other)
         .await
         .refused(422, "IDEMPOTENCY_KEY_REUSED");
-    let three = server
-        .keyed("/api/v1/events", &organizer, "e", body)
-        .await
-        .expect(201);
+    let three = server.keyed("/api/v1/events", &organizer, "e", body).await.expect(201);
     assert_eq!(one, three);
 }
 
@@ -169,46 +156,26 @@ async fn one_of_many_concurrent_orders_for_the_same_seats_succeeds() {
         buyers.push(server.token(&format!("buyer {number}"), "buyer").await);
     }
     let want = json!({"event_id": event, "seat_ids": ["A-5-10", "C-2-2"]});
-    let answers = futures::future::join_all(
-        buyers
-            .iter()
-            .map(|buyer| server.post(RESERVE, buyer, want.clone())),
-    )
-    .await;
-    let (won, lost): (Vec<_>, Vec<_>) =
-        answers.into_iter().partition(|answer| answer.status == 201);
+    let answers = futures::future::join_all(buyers.iter().map(|buyer| server.post(RESERVE, buyer, want.clone()))).await;
+    let (won, lost): (Vec<_>, Vec<_>) = answers.into_iter().partition(|answer| answer.status == 201);
     assert_eq!(won.len(), 1);
     for answer in lost {
         let problem = answer.refused(409, "SEAT_TAKEN");
-        let offered = problem["available_alternatives"]
-            .as_array()
-            .expect("a list")
-            .clone();
-        assert!(
-            !offered.is_empty() && !offered.contains(&json!("A-5-10")),
-            "{problem}"
-        );
+        let offered = problem["available_alternatives"].as_array().expect("a list").clone();
+        assert!(!offered.is_empty() && !offered.contains(&json!("A-5-10")), "{problem}");
     }
     tokio::time::sleep(Duration::from_millis(100)).await;
-    let shown = server
-        .get(&format!("/api/v1/events/{event}"), "")
-        .await
-        .expect(200);
+    let shown = server.get(&format!("/api/v1/events/{event}"), "").await.expect(200);
     assert_eq!(shown["counts"]["held"], 2);
     // A refused order leaves the allowance as it was.
     let others = json!({"event_id": event, "best_available": {"count": 8}});
-    server
-        .post(RESERVE, &buyers[0], others.clone())
-        .await
-        .expect(201);
+    server.post(RESERVE, &buyers[0], others.clone()).await.expect(201);
 }
 
 #[tokio::test]
 async fn best_available_respects_price_section_and_accessibility_until_not_enough_seats_are_left() {
     let server = TestServer::start().await;
-    let event = server
-        .event(|event| event["max_per_buyer"] = json!(1000))
-        .await;
+    let event = server.event(|event| event["max_per_buyer"] = json!(1000)).await;
     let ann = server.token("ann", "buyer").await;
     let best = |filter: Value| {
         let mut want = json!({"count": 2});
@@ -260,20 +227,11 @@ async fn seats_stay_held_after_two_declined_payments_and_are_released_after_the_
         let order = server.post(RESERVE, &ann, want).await.expect(201);
         let path = order_path(&order);
         let declines = || server.pay_with(&path, &ann, "pm_decline");
-        assert_eq!(
-            declines().await.refused(402, "PAYMENT_DECLINED")["attempts_left"],
-            2
-        );
+        assert_eq!(declines().await.refused(402, "PAYMENT_DECLINED")["attempts_left"], 2);
         let shown = server.get(&order_path(&order), &ann).await.expect(200);
         assert_eq!(shown["status"], "pending");
-        assert_eq!(
-            declines().await.refused(402, "PAYMENT_DECLINED")["attempts_left"],
-            1
-        );
-        assert_eq!(
-            declines().await.refused(402, "PAYMENT_DECLINED")["attempts_left"],
-            0
-        );
+        assert_eq!(declines().await.refused(402, "PAYMENT_DECLINED")["attempts_left"], 1);
+        assert_eq!(declines().await.refused(402, "PAYMENT_DECLINED")["attempts_left"], 0);
         let over = server.pay(&order_path(&order), &ann).await;
         over.refused(402, "PAYMENT_DECLINED");
     }
@@ -332,10 +290,7 @@ async fn an_order_is_paid_when_the_bank_has_taken_the_money_and_the_page_was_clo
     let ann = server.token("ann", "buyer").await;
     let want = json!({"event_id": event, "seat_ids": ["A-2-1"]});
     let order = server.post(RESERVE, &ann, want).await.expect(201);
-    let asked = server
-        .pay_with(&order_path(&order), &ann, "pm_3ds")
-        .await
-        .expect(202);
+    let asked = server.pay_with(&order_path(&order), &ann, "pm_3ds").await.expect(202);
     assert_eq!(asked["status"], "action_required");
     server.gateway.take_confirmed();
 
@@ -351,8 +306,7 @@ async fn an_order_is_paid_when_the_bank_has_taken_the_money_and_the_page_was_clo
     let report = json!({"type": "captured", "order": id, "key": key, "reference": key}).to_string();
     let at = server.now_s();
     let signature = webhook_signature(test_server::gateway::WEBHOOK_SECRET, at, report.as_bytes());
-    let webhook =
-        request("POST", "/webhooks/payments/sandbox", "").header("usher-signature", signature);
+    let webhook = request("POST", "/webhooks/payments/sandbox", "").header("usher-signature", signature);
     let webhook = webhook.body(Body::from(report)).expect("a request");
     assert_eq!(server.send(webhook).await.status, 200);
     for _ in 0..200 {
@@ -372,12 +326,7 @@ async fn a_payment_succeeds_once_when_the_providers_answer_or_the_call_itself_is
     let event = server.event(|_| ()).await;
     let ann = server.token("ann", "buyer").await;
     for payment_made in [true, false] {
-        server
-            .gateway
-            .lost
-            .lock()
-            .expect("no panics")
-            .push(payment_made);
+        server.gateway.lost.lock().expect("no panics").push(payment_made);
         let want = json!({"event_id": event, "best_available": {"count": 1}});
         let order = server.post(RESERVE, &ann, want).await.expect(201);
         let paid = server.pay(&order_path(&order), &ann).await.expect(200);
@@ -389,8 +338,7 @@ async fn a_payment_succeeds_once_when_the_providers_answer_or_the_call_itself_is
 
 #[tokio::test]
 async fn a_webhook_completes_a_payment_of_an_unreachable_provider_and_may_be_repeated() {
-    let server =
-        TestServer::with_config(|config| config.limits.pay_wait = Duration::from_millis(300)).await;
+    let server = TestServer::with_config(|config| config.limits.pay_wait = Duration::from_millis(300)).await;
     let event = server.event(|_| ()).await;
     let ann = server.token("ann", "buyer").await;
     let want = json!({"event_id": event, "best_available": {"count": 1}});
@@ -415,8 +363,7 @@ async fn a_webhook_completes_a_payment_of_an_unreachable_provider_and_may_be_rep
     let secret = test_server::gateway::WEBHOOK_SECRET;
     let send = |at: u64, body: String| {
         let signature = webhook_signature(secret, at, body.as_bytes());
-        let request =
-            request("POST", "/webhooks/payments/sandbox", "").header("usher-signature", signature);
+        let request = request("POST", "/webhooks/payments/sandbox", "").header("usher-signature", signature);
         server.send(request.body(Body::from(body)).expect("a request"))
     };
     server
@@ -425,9 +372,7 @@ async fn a_webhook_completes_a_payment_of_an_unreachable_provider_and_may_be_rep
         .lock()
         .expect("no panics")
         .push((number.home(), BackendError::OutcomeUnknown));
-    send(server.now_s(), body.to_string())
-        .await
-        .refused(503, "NO_LEADER");
+    send(server.now_s(), body.to_string()).await.refused(503, "NO_LEADER");
     let entries = || server.backend.entries(number.home());
     let before = entries();
     assert_eq!(send(server.now_s(), body.to_string()).await.status, 200);
@@ -435,8 +380,7 @@ async fn a_webhook_completes_a_payment_of_an_unreachable_provider_and_may_be_rep
     for _ in 0..3 {
         assert_eq!(send(server.now_s(), body.to_string()).await.status, 200);
     }
-    let declined =
-        json!({"id": "wh_2", "type": "declined", "order": id, "key": key, "reference": ""});
+    let declined = json!({"id": "wh_2", "type": "declined", "order": id, "key": key, "reference": ""});
     assert_eq!(send(server.now_s(), declined.to_string()).await.status, 200);
     for _ in 0..200 {
         let shown = server.get(&order_path(&order), &ann).await.expect(200);
@@ -456,10 +400,7 @@ async fn a_webhook_completes_a_payment_of_an_unreachable_provider_and_may_be_rep
 async fn released_seats_are_free_at_once_and_an_expired_hold_cannot_be_paid() {
     let server = TestServer::start().await;
     let event = server.event(|_| ()).await;
-    let (ann, bob) = (
-        server.token("ann", "buyer").await,
-        server.token("bob", "buyer").await,
-    );
+    let (ann, bob) = (server.token("ann", "buyer").await, server.token("bob", "buyer").await);
     let want = json!({"event_id": event, "seat_ids": ["A-3-3", "C-3-3"]});
     let order = server.post(RESERVE, &ann, want.clone()).await.expect(201);
     let hold = format!("{}/hold", order_path(&order));
@@ -488,10 +429,7 @@ async fn released_seats_are_free_at_once_and_an_expired_hold_cannot_be_paid() {
         server.get(&order_path(&order), &bob).await.expect(200)["status"],
         "expired"
     );
-    server
-        .pay(&order_path(&order), &bob)
-        .await
-        .refused(409, "HOLD_EXPIRED");
+    server.pay(&order_path(&order), &bob).await.refused(409, "HOLD_EXPIRED");
     tokio::time::sleep(Duration::from_millis(50)).await;
     server.post(RESERVE, &ann, want).await.expect(201);
 }
@@ -507,15 +445,9 @@ async fn a_refund_releases_the_seats_voids_the_tickets_and_happens_once() {
     let want = json!({"event_id": event, "seat_ids": ["A-3-3"]});
     let order = server.post(RESERVE, &ann, want.clone()).await.expect(201);
     let refund = format!("{}/refund", order_path(&order));
-    server
-        .post(&refund, &olga, Value::Null)
-        .await
-        .refused(409, "NOT_PAID");
+    server.post(&refund, &olga, Value::Null).await.refused(409, "NOT_PAID");
     let paid = server.pay(&order_path(&order), &ann).await.expect(200);
-    server
-        .post(&refund, &ann, Value::Null)
-        .await
-        .refused(403, "FORBIDDEN");
+    server.post(&refund, &ann, Value::Null).await.refused(403, "FORBIDDEN");
     let other_organizer = server.token("otto", "organizer").await;
     server
         .post(&refund, &other_organizer, Value::Null)
@@ -530,14 +462,8 @@ async fn a_refund_releases_the_seats_voids_the_tickets_and_happens_once() {
         "refunded"
     );
     assert_eq!(server.gateway.count(ProviderState::Refunded), 1);
-    let ticket = format!(
-        "/api/v1/tickets/{}",
-        paid["ticket_ids"][0].as_str().expect("an id")
-    );
-    assert_eq!(
-        server.get(&ticket, &ann).await.expect(200)["status"],
-        "void"
-    );
+    let ticket = format!("/api/v1/tickets/{}", paid["ticket_ids"][0].as_str().expect("an id"));
+    assert_eq!(server.get(&ticket, &ann).await.expect(200)["status"], "void");
     server
         .get(&format!("{ticket}/qr.svg"), &ann)
         .await
@@ -554,9 +480,7 @@ async fn a_seat_map_is_cached_until_a_seat_changes_and_compressed_on_request() {
     let tag = full.header("etag");
     let map = full.expect(200);
     assert_eq!(
-        map["sections"][0]["states"]
-            .as_str()
-            .map(|states| &states[..3]),
+        map["sections"][0]["states"].as_str().map(|states| &states[..3]),
         Some("BAA")
     );
     assert_eq!(map["sections"][3]["available"], 100);
@@ -570,20 +494,14 @@ async fn a_seat_map_is_cached_until_a_seat_changes_and_compressed_on_request() {
     assert_eq!(ask(&format!("\"x\", W/{tag}"), "").await.status, 304);
     let gzipped = ask("\"x\"", "br, gzip;q=0.5").await;
     assert_eq!(
-        (
-            gzipped.header("content-encoding").as_str(),
-            gzipped.status.as_u16()
-        ),
+        (gzipped.header("content-encoding").as_str(), gzipped.status.as_u16()),
         ("gzip", 200)
     );
     assert!(gzipped.bytes.len() < 700 && gzipped.header("etag") != tag);
     let unchanged = ask(&gzipped.header("etag"), "gzip").await;
     assert_eq!(unchanged.status, 304);
     assert_eq!(unchanged.header("etag"), gzipped.header("etag"));
-    assert_eq!(
-        ask("\"x\"", "gzip;q=0").await.header("content-encoding"),
-        ""
-    );
+    assert_eq!(ask("\"x\"", "gzip;q=0").await.header("content-encoding"), "");
 
     let ann = server.token("ann", "buyer").await;
     let want = json!({"event_id": event, "seat_ids": ["A-1-2"]});
@@ -637,9 +555,7 @@ async fn next_event(body: &mut Body, received: &mut String, name: &str) -> Vec<V
 #[tokio::test]
 async fn a_stream_sends_the_seats_of_its_sections_as_they_change() {
     let server = TestServer::start().await;
-    let event = server
-        .event(|it| it["sections"][2]["name"] = json!("C.D"))
-        .await;
+    let event = server.event(|it| it["sections"][2]["name"] = json!("C.D")).await;
     let ask = |query: &str| {
         let query = query.replace('"', "%22");
         let path = format!("/api/v1/events/{event}/seats?{query}");
@@ -706,10 +622,7 @@ async fn the_roster_is_published_before_the_draw_and_each_buyer_can_verify_their
     let organizer = server.token("olga", "organizer").await;
     let mut event = test_server::server::example();
     event["queue"] = json!({"admit_per_minute": 60, "draw": "random"});
-    let created = server
-        .post("/api/v1/events", &organizer, event)
-        .await
-        .expect(201);
+    let created = server.post("/api/v1/events", &organizer, event).await.expect(201);
     let event = created["event_id"].as_str().expect("an id").to_owned();
     let document = format!("/api/v1/events/{event}/queue");
     let lobby = server.get(&document, "").await;
@@ -727,12 +640,7 @@ async fn the_roster_is_published_before_the_draw_and_each_buyer_can_verify_their
     for number in 0..20 {
         people.push(server.token(&format!("p{number}"), "buyer").await);
     }
-    let joined = futures::future::join_all(
-        people
-            .iter()
-            .map(|token| server.post(&join, token, Value::Null)),
-    )
-    .await;
+    let joined = futures::future::join_all(people.iter().map(|token| server.post(&join, token, Value::Null))).await;
     let tokens: Vec<String> = joined
         .into_iter()
         .map(|answer| {
@@ -789,7 +697,8 @@ async fn the_roster_is_published_before_the_draw_and_each_buyer_can_verify_their
     // The whole answer of a drand server can be passed on.
     let signature = test_value(round);
     let (hash, signature) = (randomness(&signature), catalogue::text::hex(&signature));
-    let answer = |hash: &[u8]| json!({"round": round, "randomness": catalogue::text::hex(hash), "signature": signature});
+    let answer =
+        |hash: &[u8]| json!({"round": round, "randomness": catalogue::text::hex(hash), "signature": signature});
     server.post(&file, "", answer(&hash)).await.expect(200);
     let wrong = server.post(&file, "", answer(&[0; 32])).await;
     assert_eq!(wrong.refused(422, "FIELD_INVALID")["field"], "randomness");
@@ -811,12 +720,7 @@ async fn the_roster_is_published_before_the_draw_and_each_buyer_can_verify_their
         let pseudonym = proof["pseudonym"].as_str().expect("text");
         assert!(drawn.contains(pseudonym));
         let pseudonym = u128::from_str_radix(pseudonym, 16).expect("hex");
-        let path: Vec<[u8; 32]> = proof["path"]
-            .as_array()
-            .expect("a path")
-            .iter()
-            .map(hash)
-            .collect();
+        let path: Vec<[u8; 32]> = proof["path"].as_array().expect("a path").iter().map(hash).collect();
         let (index, n) = (
             proof["index"].as_u64().expect("an index"),
             proof["n"].as_u64().expect("a count"),
@@ -862,17 +766,12 @@ async fn waiting_rooms_together_admit_no_more_people_than_the_payment_account_se
     let olga = server.token("olga", "organizer").await;
     let mut second = test_server::server::example();
     // The first sale has just been opened.
-    second["opens_at"] = json!(catalogue::text::time(ledger::Timestamp(
-        server.now_s() * 1_000
-    )));
+    second["opens_at"] = json!(catalogue::text::time(ledger::Timestamp(server.now_s() * 1_000)));
     second["queue"] = json!({"admit_per_minute": 401});
     let refused = server.post("/api/v1/events", &olga, second.clone()).await;
     refused.refused(422, "FIELD_INVALID");
     second["queue"] = json!({"admit_per_minute": 400});
-    server
-        .post("/api/v1/events", &olga, second)
-        .await
-        .expect(201);
+    server.post("/api/v1/events", &olga, second).await.expect(201);
     let path = format!("/api/v1/events/{event}/sale");
     let change = |body: Value| server.send(with_json("PATCH", &path, &olga, &body));
     let faster = change(json!({"admit_per_minute": 601})).await;
@@ -941,10 +840,7 @@ async fn reservations_follow_the_organizer_who_pauses_resumes_and_closes_the_sal
     change(json!({"action": "resume"})).await.expect(200);
     let order = server.post(RESERVE, &ann, want.clone()).await.expect(201);
     change(json!({"action": "close"})).await.expect(200);
-    server
-        .post(RESERVE, &ann, want)
-        .await
-        .refused(409, "SALE_CLOSED");
+    server.post(RESERVE, &ann, want).await.refused(409, "SALE_CLOSED");
     let closed = server.get("/api/v1/queue/status", &token).await.expect(200);
     assert_eq!(closed["status"], "closed");
     // Seats that are held can still be paid.
@@ -959,12 +855,7 @@ async fn an_unknown_outcome_names_the_order_and_a_repeated_request_finds_it() {
     let want = json!({"event_id": event, "seat_ids": ["A-1-5", "B-left-1-1", "C-1-1"]});
     for shard in 1..=3 {
         let failing = (ShardId(shard), BackendError::OutcomeUnknown);
-        server
-            .backend
-            .failing
-            .lock()
-            .expect("no panics")
-            .push(failing);
+        server.backend.failing.lock().expect("no panics").push(failing);
     }
     let mut problem = Value::Null;
     let order = loop {
@@ -988,20 +879,9 @@ async fn an_unknown_outcome_names_the_order_and_a_repeated_request_finds_it() {
         .failing
         .lock()
         .expect("no panics")
-        .extend([2, 3].map(|shard| {
-            (
-                ShardId(shard),
-                BackendError::Overloaded {
-                    shard: ShardId(shard),
-                },
-            )
-        }));
+        .extend([2, 3].map(|shard| (ShardId(shard), BackendError::Overloaded { shard: ShardId(shard) })));
     let answer = server
-        .post(
-            RESERVE,
-            &ann,
-            json!({"event_id": event, "seat_ids": ["A-7-7"]}),
-        )
+        .post(RESERVE, &ann, json!({"event_id": event, "seat_ids": ["A-7-7"]}))
         .await;
     assert_eq!(answer.header("retry-after"), "1");
     answer.refused(503, "OVERLOADED");
@@ -1013,21 +893,12 @@ async fn overload_sheds_browsing_first_and_payments_never() {
     let shed = server.get("/api/v1/events", "").await;
     assert_eq!(shed.header("retry-after"), "1");
     shed.refused(503, "OVERLOADED");
-    server
-        .post(RESERVE, "", json!({}))
-        .await
-        .refused(503, "OVERLOADED");
+    server.post(RESERVE, "", json!({})).await.refused(503, "OVERLOADED");
     let order = "/api/v1/orders/00000000-0000-8001-8000-000000000000/pay";
-    server
-        .post(order, "", json!({}))
-        .await
-        .refused(401, "UNAUTHENTICATED");
+    server.post(order, "", json!({})).await.refused(401, "UNAUTHENTICATED");
     assert_eq!(server.get("/livez", "").await.status, 200);
     let text = server.metrics().await;
-    assert!(
-        text.contains("usher_api_shed_total{kind=\"browse\"} 1"),
-        "{text}"
-    );
+    assert!(text.contains("usher_api_shed_total{kind=\"browse\"} 1"), "{text}");
     assert!(text.ends_with("# EOF\n"));
 }
 
@@ -1094,14 +965,8 @@ async fn a_request_keeps_its_id_and_a_draining_node_is_not_ready() {
     // Answers are shared for a moment.
     server.backend.advance(100);
     let problem = server.get("/readyz", "").await.refused(503, "NOT_READY");
-    assert_eq!(
-        problem["detail"],
-        "this node is draining; group 2 has no leader"
-    );
-    assert_eq!(
-        problem["missing"],
-        serde_json::json!(["draining", "leader"])
-    );
+    assert_eq!(problem["detail"], "this node is draining; group 2 has no leader");
+    assert_eq!(problem["missing"], serde_json::json!(["draining", "leader"]));
 }
 
 #[tokio::test]
@@ -1123,24 +988,11 @@ async fn without_disk_space_new_orders_are_refused_and_other_requests_continue()
         assert_eq!(answer.header("retry-after"), "10", "{path}");
         answer.refused(503, "DISK_FULL");
     }
-    assert_eq!(
-        server.get("/api/v1/events", "").await.status,
-        200,
-        "reads continue"
-    );
-    let pay = server
-        .post("/api/v1/orders/x/pay", "", serde_json::json!({}))
-        .await;
+    assert_eq!(server.get("/api/v1/events", "").await.status, 200, "reads continue");
+    let pay = server.post("/api/v1/orders/x/pay", "", serde_json::json!({})).await;
     assert_ne!(pay.status, 503, "begun orders continue");
-    for path in [
-        "signin/codes",
-        "signin/sessions",
-        "signin/passkeys",
-        "gate/devices",
-    ] {
-        let answer = server
-            .post(&format!("/api/v1/{path}"), "", body.clone())
-            .await;
+    for path in ["signin/codes", "signin/sessions", "signin/passkeys", "gate/devices"] {
+        let answer = server.post(&format!("/api/v1/{path}"), "", body.clone()).await;
         assert_ne!(answer.status, 503, "{path}");
     }
     set_disk_space(true);
@@ -1153,10 +1005,7 @@ async fn without_disk_space_new_orders_are_refused_and_other_requests_continue()
 async fn a_refused_request_stays_refused_after_the_seat_was_released() {
     let server = TestServer::start().await;
     let event = server.event(|event| event["spread"] = json!(1)).await;
-    let (ann, bob) = (
-        server.token("ann", "buyer").await,
-        server.token("bob", "buyer").await,
-    );
+    let (ann, bob) = (server.token("ann", "buyer").await, server.token("bob", "buyer").await);
     let reserve = |token: &str, key: &str, want: Value| {
         let mut request = with_json("POST", RESERVE, token, &want);
         let key = key.parse().expect("a header value");
@@ -1165,14 +1014,10 @@ async fn a_refused_request_stays_refused_after_the_seat_was_released() {
     };
     let seat = json!({"event_id": event, "seat_ids": ["A-1-2"]});
     let order = reserve(&ann, "k0", seat.clone()).await.expect(201);
-    reserve(&bob, "k1", seat.clone())
-        .await
-        .refused(409, "SEAT_TAKEN");
+    reserve(&bob, "k1", seat.clone()).await.refused(409, "SEAT_TAKEN");
     let hold = format!("{}/hold", order_path(&order));
     server.delete(&hold, &ann).await.expect(200);
-    reserve(&bob, "k1", seat.clone())
-        .await
-        .refused(409, "SEAT_TAKEN");
+    reserve(&bob, "k1", seat.clone()).await.refused(409, "SEAT_TAKEN");
     reserve(&bob, "k2", seat).await.expect(201);
 }
 
@@ -1193,10 +1038,7 @@ async fn an_expired_order_cannot_be_cancelled() {
         tokio::time::sleep(Duration::from_millis(2)).await;
     }
     let hold = format!("{}/hold", order_path(&order));
-    server
-        .delete(&hold, &ann)
-        .await
-        .refused(409, "HOLD_EXPIRED");
+    server.delete(&hold, &ann).await.refused(409, "HOLD_EXPIRED");
 }
 
 #[tokio::test]
@@ -1231,10 +1073,7 @@ async fn an_event_is_deleted_by_its_organizer_while_nothing_of_it_is_sold() {
     assert_eq!(delete(&organizer).await.status, 204);
     server.get(&path, "").await.refused(404, "EVENT_UNKNOWN");
     delete(&organizer).await.refused(404, "EVENT_UNKNOWN");
-    server
-        .post(RESERVE, &ann, seat)
-        .await
-        .refused(404, "EVENT_UNKNOWN");
+    server.post(RESERVE, &ann, seat).await.refused(404, "EVENT_UNKNOWN");
 }
 
 /// After a restart without a quorum, a node answered `pending` for a paid order.
@@ -1246,20 +1085,13 @@ async fn a_node_that_has_not_caught_up_shows_buyers_no_old_state() {
         .await;
     let ann = server.token("ann", "buyer").await;
     let queue_token = server.admitted(&event, &ann).await;
-    let want =
-        json!({"event_id": event, "best_available": {"count": 1}, "queue_token": queue_token});
+    let want = json!({"event_id": event, "best_available": {"count": 1}, "queue_token": queue_token});
     let order = server.post(RESERVE, &ann, want).await.expect(201);
     let lag = |age_ms| (1..=SHARDS).for_each(|shard| server.backend.lag(ShardId(shard), age_ms));
     lag(u64::MAX);
     let status = "/api/v1/queue/status";
-    server
-        .get(&order_path(&order), &ann)
-        .await
-        .refused(503, "NO_LEADER");
-    server
-        .get(status, &queue_token)
-        .await
-        .refused(503, "NOT_READY");
+    server.get(&order_path(&order), &ann).await.refused(503, "NO_LEADER");
+    server.get(status, &queue_token).await.refused(503, "NOT_READY");
     lag(1_500);
     server.get(&order_path(&order), &ann).await.expect(200);
     server.get(status, &queue_token).await.expect(200);
@@ -1277,10 +1109,7 @@ async fn joins_continue_after_the_client_of_the_first_one_has_disconnected() {
     let event = server
         .event(|event| event["queue"] = json!({"admit_per_minute": 6000, "draw": "random"}))
         .await;
-    let (ann, bob) = (
-        server.token("ann", "buyer").await,
-        server.token("bob", "buyer").await,
-    );
+    let (ann, bob) = (server.token("ann", "buyer").await, server.token("bob", "buyer").await);
     let path = format!("/api/v1/queue/join?event_id={event}");
     let first = server.post(&path, &ann, Value::Null);
     // Polled until the join has been proposed, and then dropped.
@@ -1333,18 +1162,12 @@ async fn an_integer_may_have_a_fraction_of_zero() {
     let olga = server.token("olga", "organizer").await;
     let mut event = test_server::server::example();
     event["hold_seconds"] = json!(600.0);
-    let created = server
-        .post("/api/v1/events", &olga, event)
-        .await
-        .expect(201);
+    let created = server.post("/api/v1/events", &olga, event).await.expect(201);
     let event = created["event_id"].as_str().expect("an id");
     server.open_sale(event, &olga).await;
     let ann = server.token("ann", "buyer").await;
     let want = |count: f64| json!({"event_id": event, "best_available": {"count": count}});
     server.post(RESERVE, &ann, want(2.0)).await.expect(201);
     let refused = server.post(RESERVE, &ann, want(2.5)).await;
-    assert_eq!(
-        refused.refused(400, "BODY_INVALID")["field"],
-        "best_available.count"
-    );
+    assert_eq!(refused.refused(400, "BODY_INVALID")["field"], "best_available.count");
 }

@@ -17,10 +17,7 @@ use test_server::TestServer;
 use test_server::best;
 use test_server::server::SHARDS;
 
-use super::{
-    Behavior, Leader, Receivers, WEBHOOKS, body, get, hurry, olga, post, settle, subscribe, text,
-    until, url,
-};
+use super::{Behavior, Leader, Receivers, WEBHOOKS, body, get, hurry, olga, post, settle, subscribe, text, until, url};
 use crate::houses;
 
 const HOUR_MS: u64 = 3_600_000;
@@ -39,15 +36,8 @@ fn paid_only() -> Value {
 /// A fact `order_paid` and its shard, to append copies of it.
 async fn paid_fact(server: &TestServer) -> (ShardId, Fact) {
     for shard in (1..=SHARDS).map(ShardId) {
-        let lines = server
-            .backend
-            .read_feed(shard, 1, 1_000)
-            .await
-            .expect("kept");
-        if let Some(line) = lines
-            .iter()
-            .find(|line| fact_type(line) == Some("order_paid"))
-        {
+        let lines = server.backend.read_feed(shard, 1, 1_000).await.expect("kept");
+        if let Some(line) = lines.iter().find(|line| fact_type(line) == Some("order_paid")) {
             return (shard, line.fact.clone());
         }
     }
@@ -66,12 +56,7 @@ fn is_signed_by(request: &WebhookRequest, key: &str) -> bool {
         let (version, signature) = signature.split_once(',').expect("a version");
         let signature = STANDARD.decode(signature).expect("Base64");
         match (prefix, version) {
-            ("whsec", "v1") => hmac::verify(
-                &hmac::Key::new(hmac::HMAC_SHA256, &key),
-                &content,
-                &signature,
-            )
-            .is_ok(),
+            ("whsec", "v1") => hmac::verify(&hmac::Key::new(hmac::HMAC_SHA256, &key), &content, &signature).is_ok(),
             ("whpk", "v1a") => UnparsedPublicKey::new(&ED25519, &key)
                 .verify(&content, &signature)
                 .is_ok(),
@@ -105,10 +90,7 @@ async fn a_receiver_gets_the_facts_of_its_filter_and_its_house() {
     assert_eq!(requests[0].id, text(fact, "id"));
     let types = receivers.take_types("default");
     assert!(types.contains(&"seats_sold".to_owned()) && !types.contains(&"seats_held".to_owned()));
-    assert_eq!(
-        [receivers.attempts("matinee"), receivers.attempts("otto")],
-        [0, 0]
-    );
+    assert_eq!([receivers.attempts("matinee"), receivers.attempts("otto")], [0, 0]);
     let log = get(&server, &format!("{path}/deliveries")).await;
     let line = &log["deliveries"][0];
     assert_eq!(
@@ -121,10 +103,7 @@ async fn a_receiver_gets_the_facts_of_its_filter_and_its_house() {
     let before = server.backend.subscriptions();
     let ann = server.token("ann", "buyer").await;
     let wanted = json!({"event_id": event, "best_available": {"count": 1}});
-    server
-        .post("/api/v1/seats/reserve", &ann, wanted)
-        .await
-        .expect(201);
+    server.post("/api/v1/seats/reserve", &ann, wanted).await.expect(201);
     settle().await;
     assert_eq!(server.backend.subscriptions(), before);
 }
@@ -137,14 +116,9 @@ async fn after_a_rotation_both_secrets_sign_for_a_day() {
         let old = text(&get(&server, &format!("{path}/secret")).await, "key");
         let rotated = post(&server, &format!("{path}/secret/rotate"), Value::Null).await;
         let new = text(&rotated.expect(200), "key");
-        for (wait_ms, expected) in [
-            (SECRET_OVERLAP_MS - 60_000, [true, true]),
-            (60_000, [false, true]),
-        ] {
+        for (wait_ms, expected) in [(SECRET_OVERLAP_MS - 60_000, [true, true]), (60_000, [false, true])] {
             server.backend.advance(wait_ms);
-            let queued = post(&server, &format!("{path}/test"), Value::Null)
-                .await
-                .expect(202);
+            let queued = post(&server, &format!("{path}/test"), Value::Null).await.expect(202);
             settle().await;
             let requests = receivers.take(scheme);
             assert_eq!(requests.len(), 1);
@@ -182,34 +156,19 @@ async fn failing_receivers_delay_only_themselves() {
     until(async || receivers.attempts("flaky") >= 600 && receivers.attempts("hangs") >= 2).await;
     assert_eq!(numbers("healthy"), expected);
     assert_eq!(numbers("flaky"), expected);
-    assert_eq!(
-        ["busy", "gone"].map(|name| receivers.attempts(name)),
-        [1, 1]
-    );
-    assert_eq!(
-        get(&server, &paths[0]).await["last_delivery"]["outcome"],
-        "timeout"
-    );
+    assert_eq!(["busy", "gone"].map(|name| receivers.attempts(name)), [1, 1]);
+    assert_eq!(get(&server, &paths[0]).await["last_delivery"]["outcome"], "timeout");
     assert_eq!(get(&server, &paths[1]).await["status"], "failing");
-    assert_eq!(
-        get(&server, &paths[2]).await["status"],
-        "disabled_by_receiver"
-    );
+    assert_eq!(get(&server, &paths[2]).await["status"], "disabled_by_receiver");
     let log = get(&server, &format!("{}/deliveries", paths[3])).await;
     assert_eq!(log["deliveries"].as_array().map(Vec::len), Some(40));
     let metrics = server.metrics().await;
-    assert!(
-        metrics.contains("usher_api_webhooks{kind=\"failing\"} 2"),
-        "{metrics}"
-    );
+    assert!(metrics.contains("usher_api_webhooks{kind=\"failing\"} 2"), "{metrics}");
 
     // Sending the failed delivery again ends the pause.
     receivers.set("busy", Behavior::Status(204));
-    let failed =
-        json!({"message_id": get(&server, &paths[1]).await["last_delivery"]["message_id"]});
-    post(&server, &format!("{}/resend", paths[1]), failed)
-        .await
-        .expect(202);
+    let failed = json!({"message_id": get(&server, &paths[1]).await["last_delivery"]["message_id"]});
+    post(&server, &format!("{}/resend", paths[1]), failed).await.expect(202);
     until(async || receivers.attempts("busy") > 300).await;
     assert_eq!(numbers("busy"), expected);
 }
@@ -231,10 +190,7 @@ async fn three_days_of_failures_disable_a_webhook_and_lose_nothing() {
     let _leader = Leader::start(&server, &receivers);
     until(async || receivers.attempts("down") > before).await;
     let view = get(&server, &path).await;
-    assert_eq!(
-        (&view["status"], &view["failing_since"]),
-        (&json!("failing"), &since)
-    );
+    assert_eq!((&view["status"], &view["failing_since"]), (&json!("failing"), &since));
     server.backend.advance(HOUR_MS);
     until(async || get(&server, &path).await["status"] == "disabled_after_failures").await;
 
@@ -255,10 +211,7 @@ async fn admins_get_one_email_about_a_disabled_webhook_and_skip_one_message() {
     let (server, receivers, leader, event) = start().await;
     let token = olga(&server).await;
     houses::name(&server, &token, "Old Theatre").await;
-    for (email, role) in [
-        ("eve@example.org", "everything"),
-        ("sam@example.org", "sale"),
-    ] {
+    for (email, role) in [("eve@example.org", "everything"), ("sam@example.org", "sale")] {
         houses::invite(&server, &token, email, role).await;
         houses::organizer(&server, email).await;
     }
@@ -326,13 +279,7 @@ async fn a_replay_repeats_facts_with_their_ids() {
     settle().await;
     server.buy_as(&event, "ann", best(1)).await;
     settle().await;
-    let ids = || -> Vec<String> {
-        receivers
-            .take("a")
-            .into_iter()
-            .map(|request| request.id)
-            .collect()
-    };
+    let ids = || -> Vec<String> { receivers.take("a").into_iter().map(|request| request.id).collect() };
     let all = ids();
     assert_eq!(all.len(), 2);
     for (end, request, status, expected) in [
@@ -340,9 +287,7 @@ async fn a_replay_repeats_facts_with_their_ids() {
         ("replay", json!({ "since": between }), 200, &all[1..]),
         ("resend", json!({"message_id": all[0]}), 202, &all[..1]),
     ] {
-        post(&server, &format!("{path}/{end}"), request)
-            .await
-            .expect(status);
+        post(&server, &format!("{path}/{end}"), request).await.expect(status);
         settle().await;
         assert_eq!(ids(), expected, "{end}");
     }
@@ -355,16 +300,11 @@ async fn expired_facts_and_a_restore_are_reported_and_delivery_continues() {
     let path = subscribe(&server, "a", paid_only()).await;
     server.buy_as(&event, "ann", best(1)).await;
     let (shard, fact) = paid_fact(&server).await;
-    server
-        .backend
-        .expire_facts(shard, server.backend.feed_range(shard).end);
+    server.backend.expire_facts(shard, server.backend.feed_range(shard).end);
     server.backend.add_facts(shard, [fact]);
     let leader = Leader::start(&server, &receivers);
     settle().await;
-    assert_eq!(
-        receivers.take_types("a"),
-        ["webhook.feed_gone", "order_paid"]
-    );
+    assert_eq!(receivers.take_types("a"), ["webhook.feed_gone", "order_paid"]);
     let log = get(&server, &format!("{path}/deliveries")).await;
     assert_eq!(log["deliveries"][1]["type"], "webhook.feed_gone");
 

@@ -31,9 +31,7 @@ async fn bad_input_names_its_field() {
     ] {
         let mut request = json!({"url": url("a")});
         request[field] = value;
-        let problem = post(&server, WEBHOOKS, request)
-            .await
-            .refused(422, "FIELD_INVALID");
+        let problem = post(&server, WEBHOOKS, request).await.refused(422, "FIELD_INVALID");
         assert_eq!(problem["field"], named);
         assert!(!problem.to_string().contains("hunter2"));
     }
@@ -41,16 +39,12 @@ async fn bad_input_names_its_field() {
     let path = subscribe(&server, "a", json!({ "description": description })).await;
     assert_eq!(get(&server, &path).await["description"], description);
     let replay = format!("{path}/replay");
-    post(&server, &replay, json!({}))
-        .await
-        .refused(422, "FIELD_INVALID");
+    post(&server, &replay, json!({})).await.refused(422, "FIELD_INVALID");
     post(&server, &replay, json!({"cursor": "a"}))
         .await
         .refused(400, "CURSOR_INVALID");
     let foreign = json!({"cursor": "0000000a000000ff_1"});
-    post(&server, &replay, foreign)
-        .await
-        .refused(400, "CURSOR_FOREIGN");
+    post(&server, &replay, foreign).await.refused(400, "CURSOR_FOREIGN");
 }
 
 #[tokio::test]
@@ -73,16 +67,12 @@ async fn only_admins_of_the_house_manage_its_webhooks() {
         ("POST", "/resend", json!({"message_id": "a"})),
         ("GET", "/deliveries", Value::Null),
     ] {
-        for (token, status, error) in [(&otto, 404, "WEBHOOK_UNKNOWN"), (&sam, 403, "ROLE_MISSING")]
-        {
+        for (token, status, error) in [(&otto, 404, "WEBHOOK_UNKNOWN"), (&sam, 403, "ROLE_MISSING")] {
             let request = with_json(method, &format!("{path}{end}"), token, &body);
             server.send(request).await.refused(status, error);
         }
     }
-    assert_eq!(
-        server.get(WEBHOOKS, &otto).await.expect(200)["webhooks"],
-        json!([])
-    );
+    assert_eq!(server.get(WEBHOOKS, &otto).await.expect(200)["webhooks"], json!([]));
     let filtered = json!({"url": url("b"), "event_id": event});
     server
         .post(WEBHOOKS, &otto, filtered)
@@ -90,50 +80,29 @@ async fn only_admins_of_the_house_manage_its_webhooks() {
         .refused(404, "EVENT_UNKNOWN");
 
     // Another house cannot request Olga's facts by their ids.
-    let own = server
-        .post(WEBHOOKS, &otto, json!({"url": url("b")}))
-        .await
-        .expect(201);
+    let own = server.post(WEBHOOKS, &otto, json!({"url": url("b")})).await.expect(201);
     let resend = format!("{WEBHOOKS}/{}/resend", text(&own, "webhook_id"));
     let fact = json!({"message_id": get(&server, "/api/v1/feed").await["facts"][0]["id"]});
-    server
-        .post(&resend, &otto, fact)
-        .await
-        .refused(422, "FIELD_INVALID");
+    server.post(&resend, &otto, fact).await.refused(422, "FIELD_INVALID");
 
     server.delete(&path, &olga).await.expect(204);
-    server
-        .get(&path, &olga)
-        .await
-        .refused(404, "WEBHOOK_UNKNOWN");
+    server.get(&path, &olga).await.refused(404, "WEBHOOK_UNKNOWN");
 }
 
 #[tokio::test]
 async fn repeated_requests_act_once_and_limits_hold() {
     let server = TestServer::start().await;
     let (olga, new) = (olga(&server).await, json!({"url": url("a")}));
-    let created = server
-        .keyed(WEBHOOKS, &olga, "k", new.clone())
-        .await
-        .expect(201);
+    let created = server.keyed(WEBHOOKS, &olga, "k", new.clone()).await.expect(201);
     assert_eq!(
-        server
-            .keyed(WEBHOOKS, &olga, "k", new.clone())
-            .await
-            .expect(201),
+        server.keyed(WEBHOOKS, &olga, "k", new.clone()).await.expect(201),
         created
     );
     let path = format!("{WEBHOOKS}/{}", text(&created, "webhook_id"));
     let (rotate, test) = (format!("{path}/secret/rotate"), format!("{path}/test"));
-    let rotated = server
-        .keyed(&rotate, &olga, "k", Value::Null)
-        .await
-        .expect(200);
+    let rotated = server.keyed(&rotate, &olga, "k", Value::Null).await.expect(200);
     assert_eq!(
-        server
-            .keyed(&rotate, &olga, "k", Value::Null)
-            .await
-            .expect(200),
+        server.keyed(&rotate, &olga, "k", Value::Null).await.expect(200),
         rotated
     );
 
@@ -146,9 +115,7 @@ async fn repeated_requests_act_once_and_limits_hold() {
     for _ in 1..SUBSCRIPTIONS_PER_HOUSE_MAX {
         subscribe(&server, "a", json!({})).await;
     }
-    post(&server, WEBHOOKS, new)
-        .await
-        .refused(409, "WEBHOOKS_MAX");
+    post(&server, WEBHOOKS, new).await.refused(409, "WEBHOOKS_MAX");
 
     get(&server, &format!("{path}/secret")).await;
     let records = format!("{:?}", server.backend.audit_records(""));
@@ -214,25 +181,13 @@ async fn a_webhook_ends_with_its_key_unless_a_successor_has_taken_it_over() {
     };
     let revoke = async |key: KeyId| {
         let at = server.backend.now();
-        access::commit(
-            &server,
-            key.0.into(),
-            CatalogueCommand::RevokeKey { key, at },
-        )
-        .await;
+        access::commit(&server, key.0.into(), CatalogueCommand::RevokeKey { key, at }).await;
     };
     let first = create(1, None).await;
     let new = json!({ "url": url("own") });
     let own = server.post(WEBHOOKS, &first.text(), new).await.expect(201);
     let own = format!("{WEBHOOKS}/{}", text(&own, "webhook_id"));
-    let stored = || {
-        server
-            .backend
-            .subscriptions()
-            .into_values()
-            .next()
-            .expect("one")
-    };
+    let stored = || server.backend.subscriptions().into_values().next().expect("one");
     assert_eq!(stored().settings.key, Some(first.id));
 
     // Below cluster version 8, a webhook did not name its key.

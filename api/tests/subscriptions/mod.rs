@@ -8,9 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use after_sale::subscriptions::{
-    WebhookAnswer, WebhookError, WebhookRequest, WebhookTransport, send_webhooks,
-};
+use after_sale::subscriptions::{WebhookAnswer, WebhookError, WebhookRequest, WebhookTransport, send_webhooks};
 use base::Context;
 use base::config::ApiConfig;
 use futures::future::BoxFuture;
@@ -46,13 +44,7 @@ fn url(name: &str) -> String {
 
 impl Receivers {
     fn with<T>(&self, name: &str, look: impl FnOnce(&mut Receiver) -> T) -> T {
-        look(
-            self.0
-                .lock()
-                .expect("no panics")
-                .entry(url(name))
-                .or_default(),
-        )
+        look(self.0.lock().expect("no panics").entry(url(name)).or_default())
     }
 
     fn set(&self, name: &str, behavior: Behavior) {
@@ -75,10 +67,7 @@ impl Receivers {
 }
 
 impl WebhookTransport for Receivers {
-    fn post<'a>(
-        &'a self,
-        request: &'a WebhookRequest,
-    ) -> BoxFuture<'a, Result<WebhookAnswer, WebhookError>> {
+    fn post<'a>(&'a self, request: &'a WebhookRequest) -> BoxFuture<'a, Result<WebhookAnswer, WebhookError>> {
         let mut receivers = self.0.lock().expect("no panics");
         let receiver = receivers.entry(request.url.clone()).or_default();
         receiver.attempts += 1;
@@ -91,10 +80,7 @@ impl WebhookTransport for Receivers {
         if status == 204 {
             receiver.accepted.push(request.clone());
         }
-        Box::pin(std::future::ready(Ok(WebhookAnswer {
-            status,
-            retry_after,
-        })))
+        Box::pin(std::future::ready(Ok(WebhookAnswer { status, retry_after })))
     }
 }
 
@@ -104,10 +90,7 @@ struct Leader(JoinHandle<()>);
 impl Leader {
     fn start(server: &TestServer, receivers: &Arc<Receivers>) -> Self {
         let context: &Context = &server.context;
-        Self(tokio::spawn(send_webhooks(
-            context.clone(),
-            receivers.clone(),
-        )))
+        Self(tokio::spawn(send_webhooks(context.clone(), receivers.clone())))
     }
 }
 

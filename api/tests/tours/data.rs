@@ -12,19 +12,10 @@ use super::Tour;
 async fn the_feed_has_the_queue_facts_of_a_phase_and_never_calls_it_an_event() {
     let tour = Tour::new().await;
     let phase = tour.phase(json!({})).await;
-    tour.admitted(&phase, "ann", "")
-        .await
-        .buy(1, &["A-1-1"])
-        .await;
-    tour.change_phase(1, json!({"name": "Last call"}))
-        .await
-        .expect(200);
+    tour.admitted(&phase, "ann", "").await.buy(1, &["A-1-1"]).await;
+    tour.change_phase(1, json!({"name": "Last call"})).await.expect(200);
 
-    let page = tour
-        .server
-        .get("/api/v1/feed", &tour.olga)
-        .await
-        .expect(200);
+    let page = tour.server.get("/api/v1/feed", &tour.olga).await.expect(200);
     let facts = page["facts"].as_array().expect("facts");
     let of = |id: &str| Vec::from_iter(facts.iter().filter(|it| it["event_id"] == id));
     let mut types = Vec::from_iter(of(&phase).iter().filter_map(|it| it["type"].as_str()));
@@ -37,18 +28,11 @@ async fn the_feed_has_the_queue_facts_of_a_phase_and_never_calls_it_an_event() {
         "queue_joined",
     ];
     assert_eq!(types, expected);
-    for (id, kind) in [
-        (&phase, "phase_created"),
-        (&tour.nights[1], "event_created"),
-    ] {
+    for (id, kind) in [(&phase, "phase_created"), (&tour.nights[1], "event_created")] {
         let created = of(id).into_iter().find(|it| it["type"] == kind);
         assert_eq!(created.expect(kind)["event"]["tour_id"], tour.nights[0]);
     }
-    assert!(
-        of(&tour.nights[1])
-            .iter()
-            .any(|it| it["type"] == "order_paid")
-    );
+    assert!(of(&tour.nights[1]).iter().any(|it| it["type"] == "order_paid"));
 
     let stranger = tour.server.token("stranger", "organizer").await;
     let page = tour.server.get("/api/v1/feed", &stranger).await.expect(200);
@@ -66,21 +50,14 @@ async fn exported(tour: &Tour) -> Value {
     let mut next = Some(record::start(&reader.context).expect("a cluster").position);
     let mut copy = Rows::default();
     while let Some(position) = next {
-        let part = record::part(&reader, &position, |_| 1)
-            .await
-            .expect("a part");
+        let part = record::part(&reader, &position, |_| 1).await.expect("a part");
         copy.events.extend(part.page.rows.events);
         copy.phases.extend(part.page.rows.phases);
         copy.orders.extend(part.page.rows.orders);
         next = part.position;
     }
     let changes = record::changes(&reader.context, &Cursor::oldest(&reader.context)).await;
-    let page = changes
-        .expect("facts")
-        .keys
-        .page(&reader)
-        .await
-        .expect("rows");
+    let page = changes.expect("facts").keys.page(&reader).await.expect("rows");
     assert!(page.deleted_events.is_empty());
     let [copied, followed] = [copy, page.rows].map(|rows| {
         let mut events = Vec::from_iter(rows.events.iter().map(|it| (&it.id, &it.tour_id)));
@@ -96,12 +73,10 @@ async fn exported(tour: &Tour) -> Value {
 async fn a_phase_is_exported_as_a_row_of_its_own_table_also_from_the_archive() {
     let mut tour = Tour::new().await;
     let (opens_at, ends_at) = (tour.in_hours(0), tour.in_hours(5));
-    let presale = json!({"opens_at": opens_at, "ends_at": ends_at, "share_percent": 30, "access": "shared_code", "code": "FANS"});
+    let presale =
+        json!({"opens_at": opens_at, "ends_at": ends_at, "share_percent": 30, "access": "shared_code", "code": "FANS"});
     let phase = tour.phase(presale).await;
-    tour.admitted(&phase, "ann", "FANS")
-        .await
-        .buy(1, &["A-1-1"])
-        .await;
+    tour.admitted(&phase, "ann", "FANS").await.buy(1, &["A-1-1"]).await;
 
     let mut events = Vec::from_iter(tour.nights.iter().map(|it| (it, &tour.nights[0])));
     events.sort_unstable();

@@ -18,18 +18,13 @@ async fn presale(tour: &Tour) -> String {
 #[tokio::test]
 async fn promo_codes_belong_to_one_night_and_presale_codes_skip_the_phase() {
     let tour = Tour::new().await;
-    let phase = tour
-        .phase(json!({"access": "shared_code", "code": "FANS"}))
-        .await;
+    let phase = tour.phase(json!({"access": "shared_code", "code": "FANS"})).await;
     let vouchers = format!("/api/v1/events/{}/vouchers", tour.nights[0]);
     for voucher in [
         json!({"name": "Poster", "code": "POSTER", "discount": {"amount": 1000}}),
         json!({"name": "Crew", "code": "CREW", "opens_at": tour.in_hours(0)}),
     ] {
-        tour.server
-            .post(&vouchers, &tour.olga, voucher)
-            .await
-            .expect(201);
+        tour.server.post(&vouchers, &tour.olga, voucher).await.expect(201);
     }
     let want = |seat: &str, code: &str| json!({"seat_ids": [seat], "voucher": code});
     let ann = tour.admitted(&phase, "ann", "FANS").await;
@@ -38,10 +33,7 @@ async fn promo_codes_belong_to_one_night_and_presale_codes_skip_the_phase() {
         4_000
     );
     for (night, code) in [(1, "POSTER"), (0, "FANS")] {
-        assert_eq!(
-            ann.request(night, want("A-1-2", code)).await.error(),
-            "VOUCHER_UNKNOWN"
-        );
+        assert_eq!(ann.request(night, want("A-1-2", code)).await.error(), "VOUCHER_UNKNOWN");
     }
     let token = tour.server.sign_in("ben@example.org").await;
     let ben = Buyer {
@@ -73,13 +65,7 @@ async fn a_return_frees_limit_and_share_and_its_credit_pays_at_another_night() {
         .post("/api/v1/returns", &ann.token, request)
         .await
         .expect(202);
-    becomes(
-        &tour.server,
-        &format!("/api/v1/orders/{order}"),
-        &ann.token,
-        "refunded",
-    )
-    .await;
+    becomes(&tour.server, &format!("/api/v1/orders/{order}"), &ann.token, "refunded").await;
     while tour.server.backend.deliver() {}
 
     ann.reserve(0, &["A-2-1", "A-2-2"]).await.expect(201);
@@ -92,9 +78,7 @@ async fn a_return_frees_limit_and_share_and_its_credit_pays_at_another_night() {
         .expect(200);
     assert_eq!(paid["price"]["amount"], 0);
     let ben = tour.server.sign_in("ben@example.org").await;
-    tour.join(&phase, &ben, &code)
-        .await
-        .refused(409, "PHASE_CODE_USED");
+    tour.join(&phase, &ben, &code).await.refused(409, "PHASE_CODE_USED");
 }
 
 #[tokio::test]
@@ -120,9 +104,7 @@ async fn a_received_ticket_counts_towards_the_limit_at_every_night() {
             .await;
         assert_eq!(accepted.error(), refusal);
     }
-    ben.reserve(1, &["C-1-1"])
-        .await
-        .refused(403, "ALLOWANCE_EXCEEDED");
+    ben.reserve(1, &["C-1-1"]).await.refused(403, "ALLOWANCE_EXCEEDED");
 }
 
 #[tokio::test]
@@ -140,9 +122,7 @@ async fn a_resale_ticket_is_sold_within_the_share() {
         .await
         .expect(204);
     ben.buy(0, &["A-1-1"]).await;
-    ben.reserve(0, &["A-1-3"])
-        .await
-        .refused(409, "PHASE_SHARE_SOLD");
+    ben.reserve(0, &["A-1-3"]).await.refused(409, "PHASE_SHARE_SOLD");
 }
 
 #[tokio::test]
@@ -167,14 +147,9 @@ async fn an_exchanged_ticket_counts_and_a_clerk_may_exceed_the_share() {
 #[tokio::test]
 async fn invoices_and_chargebacks_belong_to_one_night() {
     let seller = json!({"name": "Tours", "address": "Quay 4", "postcode": "12345", "town": "Lindhaven", "country": "DE", "vat_id": "DE123456789"});
-    let tour =
-        Tour::with(|it| it["about"]["tax"] = json!({"seller": seller, "rates": [{"rate": 1900}]}))
-            .await;
+    let tour = Tour::with(|it| it["about"]["tax"] = json!({"seller": seller, "rates": [{"rate": 1900}]})).await;
     let ann = tour.admitted(&presale(&tour).await, "ann", "").await;
-    let orders = [
-        ann.buy(0, &["A-1-1"]).await.0,
-        ann.buy(1, &["A-1-1", "A-1-2"]).await.0,
-    ];
+    let orders = [ann.buy(0, &["A-1-1"]).await.0, ann.buy(1, &["A-1-1", "A-1-2"]).await.0];
     let read = async |order: usize, path: &str| {
         let path = format!("/api/v1/orders/{}{path}", orders[order]);
         tour.server.get(&path, &ann.token).await.expect(200)
@@ -198,10 +173,7 @@ async fn invoices_and_chargebacks_belong_to_one_night() {
         .get(&format!("/api/v1/orders/{}", orders[0]), &tour.olga)
         .await
         .expect(200);
-    assert_eq!(
-        charged["money"]["charged_back"]["amount"], 5_000,
-        "{charged}"
-    );
+    assert_eq!(charged["money"]["charged_back"]["amount"], 5_000, "{charged}");
 }
 
 #[tokio::test]
@@ -214,25 +186,16 @@ async fn an_archived_night_stops_counting_and_the_phase_follows_the_last_one() {
         .await;
     tour.change_sale(0, "close").await;
     let ann = tour.admitted(&phase, "ann", "").await;
-    ann.reserve(1, &["A-1-1"])
-        .await
-        .refused(403, "ALLOWANCE_EXCEEDED");
+    ann.reserve(1, &["A-1-1"]).await.refused(403, "ALLOWANCE_EXCEEDED");
     let later = json!({"about": {"starts_at": tour.in_hours(400)}});
     tour.server
-        .patch(
-            &format!("/api/v1/events/{}", tour.nights[1]),
-            &tour.olga,
-            later,
-        )
+        .patch(&format!("/api/v1/events/{}", tour.nights[1]), &tour.olga, later)
         .await
         .expect(200);
 
     tour.advance_hours(230).await;
     tour.server.archive(&tour.nights[0]).await;
-    tour.admitted(&phase, "ann", "")
-        .await
-        .buy(1, &["A-1-1"])
-        .await;
+    tour.admitted(&phase, "ann", "").await.buy(1, &["A-1-1"]).await;
     let id = catalogue::text::parse_event(&phase).expect("an id");
     assert!(tour.server.context.event_or_phase(id).is_ok());
 

@@ -76,10 +76,7 @@ async fn a_move_to_another_night_frees_no_admission_in_any_shard() {
         let seats = [1, 2, 3].map(|it| format!("A-1-{}", 3 * (number - 1) + it));
         let seats = seats.each_ref().map(String::as_str);
         let held = id(&fan.reserve(0, &seats).await.expect(201), "order_id");
-        let (path, change) = (
-            format!("/api/v1/orders/{held}/buyer"),
-            json!({"token": friend.token}),
-        );
+        let (path, change) = (format!("/api/v1/orders/{held}/buyer"), json!({"token": friend.token}));
         let given = server.post(&path, &fan.token, change).await;
         let order = id(&given.expect(200), "order_id");
         let path = format!("/api/v1/orders/{order}/bank-transfer");

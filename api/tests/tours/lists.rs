@@ -14,13 +14,8 @@ async fn upload(tour: &Tour, number: u8, query: &str, file: &str) -> Answer {
 
 /// The codes and lines of the faults of a refused file.
 async fn faults(tour: &Tour, number: u8, file: &str) -> Value {
-    let refusal = upload(tour, number, "", file)
-        .await
-        .refused(422, "ACCESS_LIST_INVALID");
-    let faults = refusal["preview"]["faults"]
-        .as_array()
-        .expect("faults")
-        .iter();
+    let refusal = upload(tour, number, "", file).await.refused(422, "ACCESS_LIST_INVALID");
+    let faults = refusal["preview"]["faults"].as_array().expect("faults").iter();
     faults.map(|it| json!([it["code"], it["line"]])).collect()
 }
 
@@ -31,10 +26,7 @@ async fn a_file_of_codes_is_added_once_and_as_a_whole() {
     let phase = tour.phase(json!({"access": "listed_codes"})).await;
     let entries = async || tour.timeline().await["phases"][0]["entries"].clone();
     let plain = "FAN-7K2M-Q9\nFAN-3X8P-W4\n";
-    let file = id(
-        &upload(&tour, 1, "check=true", plain).await.expect(200),
-        "file_id",
-    );
+    let file = id(&upload(&tour, 1, "check=true", plain).await.expect(200), "file_id");
     assert_eq!(entries().await, 0);
     let spellings = [
         plain,
@@ -55,23 +47,11 @@ async fn a_file_of_codes_is_added_once_and_as_a_whole() {
             json!([["entry_repeated", 4]]),
         ),
         ("NEW-1111-A\nFAN-3X8P-W4\n", json!([["entry_listed", 2]])),
-        (
-            "Name,Code\nAda,\nBen,NEW-2222-B\n",
-            json!([["entry_empty", 2]]),
-        ),
+        ("Name,Code\nAda,\nBen,NEW-2222-B\n", json!([["entry_empty", 2]])),
         ("NEW-1111-A\nAB-12\n", json!([["code_too_short", 2]])),
-        (
-            "123456789012\n12345678901\n",
-            json!([["code_too_short", 2]]),
-        ),
-        (
-            "123456789012\n1.23457E+15\n",
-            json!([["code_shortened", 2]]),
-        ),
-        (
-            "NEW-1111-A,NEW-2222-B\n",
-            json!([["entries_missing", null]]),
-        ),
+        ("123456789012\n12345678901\n", json!([["code_too_short", 2]])),
+        ("123456789012\n1.23457E+15\n", json!([["code_shortened", 2]])),
+        ("NEW-1111-A,NEW-2222-B\n", json!([["entries_missing", null]])),
         ("code\n", json!([["no_entries", null]])),
     ] {
         assert_eq!(faults(&tour, 1, list).await, expected, "{list}");
@@ -82,13 +62,8 @@ async fn a_file_of_codes_is_added_once_and_as_a_whole() {
     upload(&tour, 1, "columns=2:code", "NEW-1111-A,NEW-2222-B\n")
         .await
         .expect(201);
-    let join = async |name: &str, code| {
-        tour.join(&phase, &server.token(name, "buyer").await, code)
-            .await
-    };
-    join("ada", "NEW-1111-A")
-        .await
-        .refused(403, "PHASE_CODE_UNKNOWN");
+    let join = async |name: &str, code| tour.join(&phase, &server.token(name, "buyer").await, code).await;
+    join("ada", "NEW-1111-A").await.refused(403, "PHASE_CODE_UNKNOWN");
     join("ada", "NEW-2222-B").await.expect(200);
     join("ben", "fan7k2mq9").await.expect(200);
 
@@ -111,9 +86,7 @@ async fn a_file_of_codes_is_added_once_and_as_a_whole() {
     server.delete(&path, &tour.olga).await.expect(204);
     server.delete(&path, &tour.olga).await.expect(404);
     assert!(!has_document());
-    join("cy", "FAN-3X8P-W4")
-        .await
-        .refused(403, "PHASE_CODE_UNKNOWN");
+    join("cy", "FAN-3X8P-W4").await.refused(403, "PHASE_CODE_UNKNOWN");
 }
 
 #[tokio::test]
@@ -124,26 +97,15 @@ async fn a_member_export_gives_numbers_or_addresses() {
     let export = "Nr.;Name;Mitglied seit;Mitgliedsnummer;E-Mail;E-Mail erlaubt\n\
         1;Ada Quill;2019;00417;Ada@Example.org;ja\n2;Ben Roth;2021;00902;ben@example.org;nein\n";
     for number in [1, 2] {
-        assert_eq!(
-            upload(&tour, number, "", export).await.expect(201)["entries"],
-            2
-        );
+        assert_eq!(upload(&tour, number, "", export).await.expect(201)["entries"], 2);
     }
     let invalid = "cy@example.org\ncy at example.org\n";
-    assert_eq!(
-        faults(&tour, 2, invalid).await,
-        json!([["email_invalid", 2]])
-    );
+    assert_eq!(faults(&tour, 2, invalid).await, json!([["email_invalid", 2]]));
     let unnamed = "Name,Phone,Card\nCy,55501,77\n";
-    assert_eq!(
-        faults(&tour, 1, unnamed).await,
-        json!([["entries_missing", null]])
-    );
+    assert_eq!(faults(&tour, 1, unnamed).await, json!([["entries_missing", null]]));
     let ada = tour.server.sign_in("ada@example.org").await;
     let cy = tour.server.sign_in("cy@example.org").await;
-    tour.join(&by_number, &cy, "2")
-        .await
-        .refused(403, "PHASE_CODE_UNKNOWN");
+    tour.join(&by_number, &cy, "2").await.refused(403, "PHASE_CODE_UNKNOWN");
     tour.join(&by_number, &cy, "417")
         .await
         .refused(403, "PHASE_CODE_UNKNOWN");
@@ -155,20 +117,14 @@ async fn a_member_export_gives_numbers_or_addresses() {
         "Member no.\nM-1001-2026\nM-1002-2026\n",
         "Member no.\n10001-BER\n10002-BER\n",
     ] {
-        assert_eq!(
-            faults(&tour, 1, guessable).await,
-            json!([["check_missing", null]])
-        );
+        assert_eq!(faults(&tour, 1, guessable).await, json!([["check_missing", null]]));
     }
     assert_eq!(
         faults(&tour, 1, "Member no.,Surname\n1,Orr\n2,\n").await,
         json!([["check_empty", 3]])
     );
     let one_town = "Member no.,Surname,Postcode\n1,Orr,1067\n2,,1067\n3,Roth,1067\n";
-    assert_eq!(
-        faults(&tour, 1, one_town).await,
-        json!([["check_empty", 3]])
-    );
+    assert_eq!(faults(&tour, 1, one_town).await, json!([["check_empty", 3]]));
     let files = [
         (
             "Member no.,Surname\n17,van Müller\n18,Orr\n",
@@ -184,10 +140,7 @@ async fn a_member_export_gives_numbers_or_addresses() {
     ];
     for (at, (file, wrong, right)) in files.into_iter().enumerate() {
         upload(&tour, 1, "", file).await.expect(201);
-        let member = tour
-            .server
-            .sign_in(&format!("member{at}@example.org"))
-            .await;
+        let member = tour.server.sign_in(&format!("member{at}@example.org")).await;
         tour.join(&by_number, &member, wrong)
             .await
             .refused(403, "PHASE_CODE_UNKNOWN");
@@ -202,9 +155,7 @@ async fn a_member_export_gives_numbers_or_addresses() {
         json!(["email", "surname", "postcode"])
     );
     tour.join(&by_address, &ada, "").await.expect(200);
-    tour.join(&by_address, &cy, "")
-        .await
-        .refused(403, "NOT_ON_LIST");
+    tour.join(&by_address, &cy, "").await.refused(403, "NOT_ON_LIST");
 }
 
 #[tokio::test]
@@ -212,9 +163,7 @@ async fn shared_addresses_and_overlaps_are_accepted_after_a_question() {
     let tour = Tour::new().await;
     let phase = tour.phase(json!({"access": "email_addresses"})).await;
     let club = "Name;Email\nAda Quill;quill@example.org\nBen Quill;Quill@example.org\nCleo Orr;cleo@example.org\n";
-    let refusal = upload(&tour, 1, "", club)
-        .await
-        .refused(422, "ACCESS_LIST_INVALID");
+    let refusal = upload(&tour, 1, "", club).await.refused(422, "ACCESS_LIST_INVALID");
     let question = &refusal["preview"]["columns"][1]["statuses"][0];
     assert_eq!(
         (&question["value"], &question["is_valid"]),
@@ -222,22 +171,14 @@ async fn shared_addresses_and_overlaps_are_accepted_after_a_question() {
     );
     let first = upload(&tour, 1, "valid=repeated", club).await.expect(201);
     assert_eq!(first["entries"], 2);
-    assert_eq!(
-        upload(&tour, 1, "", club).await.expect(201)["is_known"],
-        true
-    );
+    assert_eq!(upload(&tour, 1, "", club).await.expect(201)["is_known"], true);
 
     let friends = "cleo@example.org\ndan@example.org\n";
-    assert_eq!(
-        faults(&tour, 1, friends).await,
-        json!([["entry_listed", 1]])
-    );
+    assert_eq!(faults(&tour, 1, friends).await, json!([["entry_listed", 1]]));
     upload(&tour, 1, "void=repeated", friends)
         .await
         .refused(422, "ACCESS_LIST_INVALID");
-    upload(&tour, 1, "valid=1:repeated", friends)
-        .await
-        .expect(201);
+    upload(&tour, 1, "valid=1:repeated", friends).await.expect(201);
 
     // The second file is complete without the first.
     let path = format!("{}/1/lists/{}", tour.phases_path(), id(&first, "file_id"));
@@ -264,8 +205,5 @@ async fn a_cancelled_member_gets_no_access_and_an_unknown_status_is_a_question()
     let newer = club.replace("active", "cancelled");
     let second = upload(&tour, 1, "valid=honorary", &newer).await.expect(201);
     assert_eq!(second["entries"], 1);
-    assert_eq!(
-        second["preview"]["questions"][0]["code"],
-        "void_entries_listed"
-    );
+    assert_eq!(second["preview"]["questions"][0]["code"], "void_entries_listed");
 }

@@ -50,27 +50,18 @@ async fn sales_add_up_by_phase_night_and_source_and_follow_refunds() {
     let night = format!("/api/v1/events/{}/live", tour.nights[0]);
     let night = tour.server.get(&night, &tour.olga).await.expect(200);
     assert_eq!(night["health"]["paid"], 1, "it shares the waiting room");
-    assert_eq!(
-        live["sources"],
-        json!([{"name": "poster", "visits": 0, "tickets": 2}])
-    );
+    assert_eq!(live["sources"], json!([{"name": "poster", "visits": 0, "tickets": 2}]));
     assert_eq!(live["without_source"], 4);
 
     let refund = format!("/api/v1/orders/{refunded}/refund");
-    tour.server
-        .post(&refund, &tour.olga, json!({}))
-        .await
-        .expect(202);
+    tour.server.post(&refund, &tour.olga, json!({})).await.expect(202);
     let path = format!("/api/v1/events/{}/tour/live", tour.nights[0]);
-    let live = tour
-        .wait_for(&path, &tour.olga, |it| it["without_source"] == 3)
-        .await;
+    let live = tour.wait_for(&path, &tour.olga, |it| it["without_source"] == 3).await;
     assert_eq!(live["phases"][0]["sold"], json!([2, 0]));
     assert_eq!(live["nights"][1]["income"], 15_000);
 
     name(&tour.server, &tour.olga, "Lindhaven Live").await;
-    let invitation =
-        json!({"email": "mia@example.org", "role": "sale", "events": [tour.nights[1]]});
+    let invitation = json!({"email": "mia@example.org", "role": "sale", "events": [tour.nights[1]]});
     tour.server
         .post("/api/v1/house/members", &tour.olga, invitation)
         .await
@@ -96,11 +87,7 @@ async fn sales_add_up_by_phase_night_and_source_and_follow_refunds() {
     assert_eq!(own["has_all_nights"], false);
     assert_eq!(own["nights"].as_array().map(Vec::len), Some(1));
     assert_eq!(own["phases"][1]["sold"], json!([3]));
-    assert_eq!(
-        own["sources"],
-        json!([]),
-        "the poster has sold another night"
-    );
+    assert_eq!(own["sources"], json!([]), "the poster has sold another night");
 
     let stranger = tour.server.token("sven", "organizer").await;
     assert_eq!(tour.server.get(&path, &stranger).await.status, 403);

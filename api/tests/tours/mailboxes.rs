@@ -19,10 +19,8 @@ async fn a_ballots_result_goes_to_the_account_that_has_entered() {
     second.refused(409, "MAILBOX_JOINED");
     tour.advance_hours(1).await;
     let pass = super::id(&joined, "queue_token");
-    tour.wait_for("/api/v1/queue/status", &pass, |it| {
-        it["queue_position"] == 1
-    })
-    .await;
+    tour.wait_for("/api/v1/queue/status", &pass, |it| it["queue_position"] == 1)
+        .await;
     let recipients = Vec::from_iter(send_results(&tour).await.into_keys());
     assert_eq!(recipients, ["ann+tour@example.org"]);
 }

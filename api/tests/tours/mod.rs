@@ -50,8 +50,7 @@ impl Tour {
 
     pub async fn placed(placement: Placement, change: impl Fn(&mut Value)) -> Self {
         let backend = LocalBackend::new(SHARDS).placed(placement);
-        let server =
-            TestServer::with_backend(backend, |it| it.challenge = ChallengeMode::Off).await;
+        let server = TestServer::with_backend(backend, |it| it.challenge = ChallengeMode::Off).await;
         let olga = server.token("olga", "organizer").await;
         let mut tour = Self {
             server,
@@ -90,9 +89,7 @@ impl Tour {
         for (field, value) in fields.as_object().expect("fields") {
             phase[field] = value.clone();
         }
-        self.server
-            .post(&self.phases_path(), &self.olga, phase)
-            .await
+        self.server.post(&self.phases_path(), &self.olga, phase).await
     }
 
     /// Returns the phase's id.
@@ -114,10 +111,7 @@ impl Tour {
     }
 
     pub async fn timeline(&self) -> Value {
-        self.server
-            .get(&self.phases_path(), &self.olga)
-            .await
-            .expect(200)
+        self.server.get(&self.phases_path(), &self.olga).await.expect(200)
     }
 
     /// Moves the clock, and signs the organizer in again.
@@ -132,12 +126,7 @@ impl Tour {
     }
 
     /// Reads `path` until the answer `is_done`, while the clock runs faster.
-    pub async fn wait_for(
-        &self,
-        path: &str,
-        token: &str,
-        is_done: impl Fn(&Value) -> bool,
-    ) -> Value {
+    pub async fn wait_for(&self, path: &str, token: &str, is_done: impl Fn(&Value) -> bool) -> Value {
         let mut answer = Value::Null;
         for _ in 0..300 {
             answer = self.server.get(path, token).await.json();
@@ -153,14 +142,9 @@ impl Tour {
     /// Joins, and waits for the turn.
     pub async fn admitted(&self, phase: &str, name: &str, code: &str) -> Buyer<'_> {
         let token = self.server.sign_in(&format!("{name}@example.org")).await;
-        let pass = id(
-            &self.join(phase, &token, code).await.expect(200),
-            "queue_token",
-        );
-        self.wait_for("/api/v1/queue/status", &pass, |it| {
-            it["status"] == "admitted"
-        })
-        .await;
+        let pass = id(&self.join(phase, &token, code).await.expect(200), "queue_token");
+        self.wait_for("/api/v1/queue/status", &pass, |it| it["status"] == "admitted")
+            .await;
         Buyer {
             tour: self,
             token,

@@ -58,15 +58,10 @@ async fn resuming_a_tour_ends_no_old_pause_of_a_night_while_the_read_model_fails
     assert_eq!(answer.status, 503);
 
     let index = Index::install(&tour.server);
-    index
-        .catch_up(&tour.server, catalogue::backend::SYSTEM)
-        .await;
+    index.catch_up(&tour.server, catalogue::backend::SYSTEM).await;
     change_tour(&tour, "resume").await;
     let timeline = tour.timeline().await;
-    assert_eq!(
-        [0, 1].map(|it| &timeline["nights"][it]["sale"]),
-        ["open", "paused"]
-    );
+    assert_eq!([0, 1].map(|it| &timeline["nights"][it]["sale"]), ["open", "paused"]);
 }
 
 #[tokio::test]
@@ -88,17 +83,11 @@ async fn the_opening_of_a_night_can_be_delayed_while_its_tour_is_paused() {
     change_tour(&tour, "pause").await;
     let path = format!("/api/v1/events/{}", tour.nights[1]);
     let later = json!({"opens_at": tour.in_hours(150)});
-    tour.server
-        .patch(&path, &tour.olga, later)
-        .await
-        .expect(200);
+    tour.server.patch(&path, &tour.olga, later).await.expect(200);
     tour.advance_hours(101).await;
     change_tour(&tour, "resume").await;
     let timeline = tour.timeline().await;
-    assert_eq!(
-        [0, 1].map(|it| &timeline["nights"][it]["sale"]),
-        ["open", "scheduled"]
-    );
+    assert_eq!([0, 1].map(|it| &timeline["nights"][it]["sale"]), ["open", "scheduled"]);
 }
 
 /// The phase went on admitting, although its only night was paused. The nights' sales end in 200 and 224 hours.
@@ -115,8 +104,7 @@ async fn a_phase_is_paused_when_the_sale_of_its_last_unpaused_night_ends() {
     tour.advance_hours(1).await;
     tour.wait_for(&queue, "", is_selling).await;
     tour.advance_hours(200).await;
-    tour.wait_for(&queue, "", |it| it["state"] == "paused")
-        .await;
+    tour.wait_for(&queue, "", |it| it["state"] == "paused").await;
     tour.change_sale(1, "resume").await;
     tour.wait_for(&queue, "", is_selling).await;
 }
@@ -182,10 +170,7 @@ async fn a_message_is_posted_replaced_and_removed_for_one_phase_or_all() {
     let tour = Tour::new().await;
     let (server, ends_at) = (&tour.server, tour.in_hours(2));
     let first = json!({"opens_at": tour.in_hours(1), "ends_at": ends_at});
-    let phases = [
-        tour.phase(first).await,
-        tour.phase(json!({"opens_at": ends_at})).await,
-    ];
+    let phases = [tour.phase(first).await, tour.phase(json!({"opens_at": ends_at})).await];
     let post = async |id: &str, token: &str, request: Value| {
         let path = format!("/api/v1/events/{id}/queue/message");
         server.patch(&path, token, request).await

@@ -11,11 +11,7 @@ async fn a_bad_phase_or_night_is_refused_with_its_cause_and_changes_nothing() {
     let first = json!({"name": "Fans", "ends_at": tour.in_hours(1), "share_percent": 60, "access": "shared_code", "code": "FANS"});
     tour.phase(first).await;
     let paul = tour.server.token("paul", "organizer").await;
-    let foreign = tour
-        .server
-        .post("/api/v1/events", &paul, example())
-        .await
-        .expect(201);
+    let foreign = tour.server.post("/api/v1/events", &paul, example()).await.expect(201);
     tour.server.backend.freeze();
     let mut before = tour.server.backend.copy();
     let ballot = json!({"closes_at": tour.in_hours(3), "winners": 5});
@@ -61,26 +57,14 @@ async fn a_bad_phase_or_night_is_refused_with_its_cause_and_changes_nothing() {
             Value::Null,
         ),
     ] {
-        let problem = tour
-            .create_phase(fields)
-            .await
-            .refused(422, "FIELD_INVALID");
-        assert_eq!(
-            (&problem["field"], &problem["cause"]),
-            (&json!(field), &cause)
-        );
+        let problem = tour.create_phase(fields).await.refused(422, "FIELD_INVALID");
+        assert_eq!((&problem["field"], &problem["cause"]), (&json!(field), &cause));
     }
-    let moved = tour
-        .change_phase(1, json!({"opens_at": tour.in_hours(1)}))
-        .await;
+    let moved = tour.change_phase(1, json!({"opens_at": tour.in_hours(1)})).await;
     assert_eq!(moved.json()["cause"]["code"], "time_has_passed");
     for (field, value, cause) in [
         ("currency", json!("GBP"), "night_in_other_currency"),
-        (
-            "night_of",
-            foreign["event_id"].clone(),
-            "night_of_other_house",
-        ),
+        ("night_of", foreign["event_id"].clone(), "night_of_other_house"),
         (
             "sections",
             json!([{"name": "Floor", "capacity": 9, "price": 1}]),
@@ -93,17 +77,15 @@ async fn a_bad_phase_or_night_is_refused_with_its_cause_and_changes_nothing() {
             .refused(422, "FIELD_INVALID");
         assert_eq!(problem["cause"]["code"], cause);
     }
-    assert_eq!(
-        tour.server.get(&tour.phases_path(), &paul).await.status,
-        403
-    );
+    assert_eq!(tour.server.get(&tour.phases_path(), &paul).await.status, 403);
     assert!(tour.server.backend.unchanged_since(&mut before));
 }
 
 #[tokio::test]
 async fn the_timeline_warns_and_a_phase_is_no_event() {
     let tour = Tour::new().await;
-    let request = json!({"name": "All", "opens_at": tour.in_hours(1), "ends_at": tour.in_hours(3), "admit_per_minute": 60});
+    let request =
+        json!({"name": "All", "opens_at": tour.in_hours(1), "ends_at": tour.in_hours(3), "admit_per_minute": 60});
     let path = tour.phases_path();
     let create = async || {
         tour.server
@@ -116,16 +98,10 @@ async fn the_timeline_warns_and_a_phase_is_no_event() {
     tour.phase(json!({"opens_at": tour.in_hours(2), "access": "listed_codes"}))
         .await;
     let phases = &tour.timeline().await["phases"];
-    assert_eq!(
-        phases[0]["warnings"],
-        json!([{"code": "overlaps", "number": 2}])
-    );
+    assert_eq!(phases[0]["warnings"], json!([{"code": "overlaps", "number": 2}]));
     let warnings = phases[1]["warnings"].as_array().expect("warnings").iter();
     let warnings: Vec<_> = warnings.map(|it| &it["code"]).collect();
-    assert_eq!(
-        warnings,
-        ["overlaps", "no_seats", "no_list", "delays_general_sale"]
-    );
+    assert_eq!(warnings, ["overlaps", "no_seats", "no_list", "delays_general_sale"]);
 
     let listed = tour.server.get("/api/v1/events", "").await.expect(200);
     assert_eq!(listed["events"].as_array().map(Vec::len), Some(2));
@@ -152,10 +128,7 @@ async fn the_timeline_warns_and_a_phase_is_no_event() {
         .delete(&format!("{path}/1"), &tour.olga)
         .await
         .refused(409, "EVENT_IN_USE");
-    tour.server
-        .delete(&format!("{path}/2"), &tour.olga)
-        .await
-        .expect(204);
+    tour.server.delete(&format!("{path}/2"), &tour.olga).await.expect(204);
     assert_eq!(
         tour.timeline().await["nights"][1]["own_sale_at"],
         tour.server
@@ -166,9 +139,7 @@ async fn the_timeline_warns_and_a_phase_is_no_event() {
     for _ in 2..=8 {
         tour.phase(json!({})).await;
     }
-    tour.create_phase(json!({}))
-        .await
-        .refused(409, "TRANSITION_ILLEGAL");
+    tour.create_phase(json!({})).await.refused(409, "TRANSITION_ILLEGAL");
 }
 
 #[tokio::test]
@@ -204,15 +175,11 @@ async fn closing_a_presale_early_does_not_start_the_general_sale() {
                 .try_reserve(&tour.nights[1], &stranger, json!({"seat_ids": ["A-1-1"]}))
         };
         for _ in 0..2 {
-            tour.change_phase(1, json!({"action": "close"}))
-                .await
-                .expect(200);
+            tour.change_phase(1, json!({"action": "close"})).await.expect(200);
             assert_eq!(tour.timeline().await["nights"][1]["own_sale_at"], end);
             assert_eq!(reserve().await.json()["error"], "PASS_REQUIRED");
         }
-        tour.change_phase(1, json!({"action": "start_sale"}))
-            .await
-            .expect(200);
+        tour.change_phase(1, json!({"action": "start_sale"})).await.expect(200);
         assert!(reserve().await.status.is_success());
     }
 }
@@ -222,9 +189,7 @@ async fn a_night_that_was_paused_in_a_presale_keeps_its_own_start_of_sale() {
     let tour = Tour::new().await;
     tour.phase(json!({})).await;
     tour.change_sale(0, "pause").await;
-    tour.change_phase(1, json!({"action": "close"}))
-        .await
-        .expect(200);
+    tour.change_phase(1, json!({"action": "close"})).await.expect(200);
     tour.change_sale(0, "resume").await;
     assert_eq!(tour.timeline().await["nights"][0]["sale"], "scheduled");
 }
@@ -234,8 +199,7 @@ async fn a_member_of_one_night_cannot_change_the_limit_of_all() {
     let tour = Tour::new().await;
     let server = &tour.server;
     crate::houses::name(server, &tour.olga, "Tours").await;
-    let invitation =
-        json!({"email": "max@example.org", "role": "sale", "events": tour.nights[..1]});
+    let invitation = json!({"email": "max@example.org", "role": "sale", "events": tour.nights[..1]});
     server
         .post("/api/v1/house/members", &tour.olga, invitation)
         .await
@@ -244,11 +208,7 @@ async fn a_member_of_one_night_cannot_change_the_limit_of_all() {
     let night = format!("/api/v1/events/{}", tour.nights[0]);
     let change = async |limit| {
         server
-            .patch(
-                &night,
-                &max,
-                json!({"max_per_buyer": limit, "max_per_order": 3}),
-            )
+            .patch(&night, &max, json!({"max_per_buyer": limit, "max_per_order": 3}))
             .await
     };
     change(500).await.refused(403, "ROLE_MISSING");
@@ -268,8 +228,7 @@ async fn an_operator_pauses_a_phase_and_sets_its_rate() {
         action: action.to_owned(),
         about,
     };
-    let changed =
-        back_office::phases::operator::change_sale(&tour.server.context, &phase, &request, entry);
+    let changed = back_office::phases::operator::change_sale(&tour.server.context, &phase, &request, entry);
     assert_eq!(changed.await.expect("a phase").sale, "paused");
     assert_eq!(tour.timeline().await["phases"][0]["admit_per_minute"], 7);
     let by_organizer = format!("/api/v1/events/{phase}/sale");

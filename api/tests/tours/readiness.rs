@@ -106,10 +106,7 @@ async fn without_a_phase_the_nights_that_still_sell_add_up() {
     let tour = Tour::with(|it| it["queue"] = json!({"admit_per_minute": 40})).await;
     let supply = async || {
         let forecast = tour.readiness(&tour.olga, "").await["forecast"].take();
-        json!([
-            forecast["tickets"],
-            forecast["admitted_per_minute"]["value"]
-        ])
+        json!([forecast["tickets"], forecast["admitted_per_minute"]["value"]])
     };
     assert_eq!(supply().await, json!([120, 80]));
     let sale = format!("/api/v1/events/{}/sale", tour.nights[0]);
@@ -143,18 +140,12 @@ async fn only_the_shops_admins_get_its_problems() {
     let rates = tour.readiness(&seller, "").await;
     assert_eq!(verdicts(&rates), ["risk mail", "risk payment_rate"]);
     let reader = organizer(server, "numbers@example.org").await;
-    assert_eq!(
-        server.get(&tour.readiness_path(), &reader).await.status,
-        403
-    );
+    assert_eq!(server.get(&tour.readiness_path(), &reader).await.status, 403);
 
     // With a second house, Olga no longer runs the shop.
     let otto = server.token("otto", "organizer").await;
     let event = test_server::server::example();
-    server
-        .post("/api/v1/events", &otto, event)
-        .await
-        .expect(201);
+    server.post("/api/v1/events", &otto, event).await.expect(201);
     let own = tour.readiness(&tour.olga, "").await;
     let expected = "risk mail, risk payment_rate, ready machine, ready waiting_room";
     assert_eq!(verdicts(&own).join(", "), expected);

@@ -13,12 +13,8 @@ const STATUS: &str = "/api/v1/queue/status";
 async fn a_single_code_lets_one_person_buy_although_a_restore_has_lost_its_first_use() {
     let tour = Tour::new().await;
     let server = &tour.server;
-    let phase = tour
-        .phase(json!({"access": "generated_codes", "codes": 3}))
-        .await;
-    let file = server
-        .get(&format!("{}/1/codes", tour.phases_path()), &tour.olga)
-        .await;
+    let phase = tour.phase(json!({"access": "generated_codes", "codes": 3})).await;
+    let file = server.get(&format!("{}/1/codes", tour.phases_path()), &tour.olga).await;
     let file = String::from_utf8_lossy(&file.bytes).into_owned();
     let codes: Vec<&str> = file.lines().skip(1).collect();
     let early = tour.admitted(&phase, "early", codes[0]).await;
@@ -28,14 +24,9 @@ async fn a_single_code_lets_one_person_buy_although_a_restore_has_lost_its_first
     server.backend.restore_ledgers(&backup, 1);
     let bob = tour.admitted(&phase, "bob", codes[1]).await;
     for path in [STATUS, "/api/v1/queue/proof"] {
-        server
-            .get(path, &ada.pass)
-            .await
-            .refused(403, "QUEUE_TOKEN_INVALID");
+        server.get(path, &ada.pass).await.refused(403, "QUEUE_TOKEN_INVALID");
     }
-    ada.reserve(0, &["A-1-1"])
-        .await
-        .refused(403, "QUEUE_TOKEN_INVALID");
+    ada.reserve(0, &["A-1-1"]).await.refused(403, "QUEUE_TOKEN_INVALID");
     tour.join(&phase, &ada.token, codes[1])
         .await
         .refused(409, "PHASE_CODE_USED");
@@ -44,14 +35,9 @@ async fn a_single_code_lets_one_person_buy_although_a_restore_has_lost_its_first
     // The same backup is restored once more, so Bob's position is lost too.
     server.backend.restore_ledgers(&backup, 2);
     let ada = tour.admitted(&phase, "ada", codes[2]).await;
-    bob.reserve(0, &["A-1-2"])
-        .await
-        .refused(403, "QUEUE_TOKEN_INVALID");
+    bob.reserve(0, &["A-1-2"]).await.refused(403, "QUEUE_TOKEN_INVALID");
     ada.reserve(0, &["A-1-2"]).await.expect(201);
-    assert_eq!(
-        server.get(STATUS, &early.pass).await.expect(200)["queue_position"],
-        1
-    );
+    assert_eq!(server.get(STATUS, &early.pass).await.expect(200)["queue_position"], 1);
     early.reserve(0, &["A-1-3"]).await.expect(201);
 }
 
@@ -91,11 +77,7 @@ impl Ballot {
     }
 
     async fn register(&self, name: &str) -> Answer {
-        let token = self
-            .tour
-            .server
-            .sign_in(&format!("{name}@example.org"))
-            .await;
+        let token = self.tour.server.sign_in(&format!("{name}@example.org")).await;
         self.tour.join(&self.phase, &token, "").await
     }
 
@@ -103,12 +85,7 @@ impl Ballot {
     async fn close(&mut self) {
         let backend = self.tour.server.backend.clone();
         let event = catalogue::text::parse_event(&self.phase).expect("an id");
-        let record = self
-            .tour
-            .server
-            .context
-            .event_or_phase(event)
-            .expect("the phase");
+        let record = self.tour.server.context.event_or_phase(event).expect("the phase");
         let rules = &record.plan.rules;
         let closes_at = rules.ballot().expect("a ballot").closes_at;
         backend.tick_at(rules.waiting_room_shard, closes_at);
@@ -122,9 +99,7 @@ impl Ballot {
 
     /// Waits for the draw, and returns its public inputs and the positions.
     async fn result(&self) -> (Value, Vec<Value>) {
-        let mut document = self
-            .document(|it| it["draw"]["signature"].is_string())
-            .await;
+        let mut document = self.document(|it| it["draw"]["signature"].is_string()).await;
         let mut positions = Vec::new();
         for pass in &self.passes {
             let mut status = self.tour.server.get(STATUS, pass).await.expect(200);
@@ -141,10 +116,7 @@ impl Ballot {
 
     async fn decide(&self, decision: Value) -> Answer {
         let path = format!("{}/1/lost-draw", self.tour.phases_path());
-        self.tour
-            .server
-            .post(&path, &self.tour.olga, decision)
-            .await
+        self.tour.server.post(&path, &self.tour.olga, decision).await
     }
 }
 
@@ -169,12 +141,7 @@ async fn a_ballot_waits_after_a_restore_until_the_organizer_repeats_the_publishe
 
     let next_round = json!(round.as_u64().expect("a round") + 1);
     for (decision, status, code, field) in [
-        (
-            json!({"decision": "maybe"}),
-            422,
-            "FIELD_INVALID",
-            "decision",
-        ),
+        (json!({"decision": "maybe"}), 422, "FIELD_INVALID", "decision"),
         (
             json!({"decision": "redraw", "round": round}),
             422,
@@ -183,18 +150,10 @@ async fn a_ballot_waits_after_a_restore_until_the_organizer_repeats_the_publishe
         ),
         (repeat(&json!("abc"), round), 422, "FIELD_INVALID", "root"),
         (repeat(root, &Value::Null), 422, "FIELD_INVALID", "round"),
-        (
-            repeat(&json!("0".repeat(64)), round),
-            409,
-            "DRAW_DIFFERS",
-            "root",
-        ),
+        (repeat(&json!("0".repeat(64)), round), 409, "DRAW_DIFFERS", "root"),
         (repeat(root, &next_round), 409, "DRAW_DIFFERS", "round"),
     ] {
-        assert_eq!(
-            ballot.decide(decision).await.refused(status, code)["field"],
-            field
-        );
+        assert_eq!(ballot.decide(decision).await.refused(status, code)["field"], field);
     }
     for _ in 0..2 {
         assert_eq!(ballot.decide(repeat(root, round)).await.status, 204);
@@ -204,9 +163,7 @@ async fn a_ballot_waits_after_a_restore_until_the_organizer_repeats_the_publishe
         .await
         .refused(409, "DRAW_NOT_LOST");
     assert_eq!(ballot.result().await, (draw, positions));
-    assert!(
-        send_results(tour).await["ann@example.org"].contains("has repeated the published draw")
-    );
+    assert!(send_results(tour).await["ann@example.org"].contains("has repeated the published draw"));
 }
 
 #[tokio::test]
@@ -222,19 +179,13 @@ async fn a_ballot_that_has_lost_a_registration_opens_again_and_gets_a_future_rou
 
     ballot.restore().await;
     let published = repeat(&first["root"], &first["round"]);
-    ballot
-        .decide(published.clone())
-        .await
-        .refused(409, "DRAW_DIFFERS");
+    ballot.decide(published.clone()).await.refused(409, "DRAW_DIFFERS");
     ballot.register("fay").await.refused(409, "QUEUE_CLOSED");
     ballot.tour.change_phase(1, reopen).await.expect(200);
     ballot.register("fay").await.expect(200);
     // The roster is the published one again, but it was formed when the value was known.
     ballot.decide(published).await.refused(409, "DRAW_DIFFERS");
-    assert_eq!(
-        ballot.decide(json!({"decision": "redraw"})).await.status,
-        204
-    );
+    assert_eq!(ballot.decide(json!({"decision": "redraw"})).await.status, 204);
 
     ballot.close().await;
     let (second, _) = ballot.result().await;

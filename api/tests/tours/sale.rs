@@ -32,20 +32,13 @@ async fn one_turn_buys_at_every_night_within_one_limit() {
         token: ann.token.clone(),
         ..ann
     };
-    without
-        .reserve(0, &["A-1-1"])
-        .await
-        .refused(403, "PASS_REQUIRED");
+    without.reserve(0, &["A-1-1"]).await.refused(403, "PASS_REQUIRED");
     // Six requests at once, for all nights and shards.
     let wants = (0..6).map(|it| (it % 3, format!("{}-1-1", ["A", "B"][it / 3])));
-    let answers =
-        join_all(wants.map(async |(night, seat)| ann.reserve(night, &[&seat]).await)).await;
+    let answers = join_all(wants.map(async |(night, seat)| ann.reserve(night, &[&seat]).await)).await;
     let mut errors: Vec<_> = answers.iter().map(|it| it.error()).collect();
     errors.sort();
-    assert_eq!(
-        errors,
-        ["", "", "", "", "ALLOWANCE_EXCEEDED", "ALLOWANCE_EXCEEDED"]
-    );
+    assert_eq!(errors, ["", "", "", "", "ALLOWANCE_EXCEEDED", "ALLOWANCE_EXCEEDED"]);
 
     let first = format!("/api/v1/events/{}", tour.nights[0]);
     tour.server
@@ -53,9 +46,7 @@ async fn one_turn_buys_at_every_night_within_one_limit() {
         .await
         .expect(200);
     ann.buy(2, &["C-1-1"]).await;
-    ann.reserve(1, &["C-1-1"])
-        .await
-        .refused(403, "ALLOWANCE_EXCEEDED");
+    ann.reserve(1, &["C-1-1"]).await.refused(403, "ALLOWANCE_EXCEEDED");
     let figures = &tour.timeline().await["phases"][0];
     assert_eq!(
         [
@@ -80,17 +71,10 @@ async fn a_paused_or_cancelled_night_leaves_the_others_on_sale() {
     tour.change_sale(0, "resume").await;
     ann.buy(0, &["A-1-1"]).await;
     tour.change_sale(0, "cancel").await;
-    tour.wait_for(&queue, "", |it| {
-        it["available"] == 59 && it["state"] == "open"
-    })
-    .await;
-    tour.admitted(&phase, "ben", "")
-        .await
-        .buy(1, &["B-1-1"])
+    tour.wait_for(&queue, "", |it| it["available"] == 59 && it["state"] == "open")
         .await;
-    tour.change_phase(1, json!({"action": "pause"}))
-        .await
-        .expect(200);
+    tour.admitted(&phase, "ben", "").await.buy(1, &["B-1-1"]).await;
+    tour.change_phase(1, json!({"action": "pause"})).await.expect(200);
     ann.reserve(1, &["C-1-1"]).await.refused(409, "SALE_PAUSED");
 }
 
@@ -101,35 +85,19 @@ async fn cards_and_cooldowns_count_over_all_nights() {
     for (night, name, section) in [(0, "ann", "A"), (1, "ben", "B"), (1, "cleo", "C")] {
         let buyer = tour.admitted(&phase, name, "").await;
         let seats = [1, 2, 3].map(|seat| format!("{section}-1-{seat}"));
-        let order = buyer
-            .request(night, json!({"seat_ids": seats}))
-            .await
-            .expect(201);
-        let refusal = if name == "cleo" {
-            "CARD_LIMIT_EXCEEDED"
-        } else {
-            ""
-        };
+        let order = buyer.request(night, json!({"seat_ids": seats})).await.expect(201);
+        let refusal = if name == "cleo" { "CARD_LIMIT_EXCEEDED" } else { "" };
         assert_eq!(buyer.pay(&order, "pm_card_one").await.error(), refusal);
     }
     let dan = tour.admitted(&phase, "dan", "").await;
     for number in 0..usize::from(ledger::limits::UNPAID_ORDERS_MAX) {
         let order = dan.reserve(number % 2, &["A-2-1"]).await.expect(201);
         let hold = format!("/api/v1/orders/{}/hold", id(&order, "order_id"));
-        assert!(
-            tour.server
-                .delete(&hold, &dan.token)
-                .await
-                .status
-                .is_success()
-        );
+        assert!(tour.server.delete(&hold, &dan.token).await.status.is_success());
         while tour.server.backend.deliver() {}
     }
     for night in 0..2 {
-        assert_eq!(
-            dan.reserve(night, &["A-2-2"]).await.error(),
-            "TOO_MANY_UNPAID"
-        );
+        assert_eq!(dan.reserve(night, &["A-2-2"]).await.error(), "TOO_MANY_UNPAID");
     }
 }
 
@@ -142,19 +110,14 @@ async fn a_presale_sells_its_share_and_leaves_the_rest_to_the_next_phase() {
         "access": "shared_code", "code": "BANK"});
     let bank = tour.phase(fields).await;
     let eve = tour.server.sign_in("eve@example.org").await;
-    tour.join(&fans, &eve, "")
-        .await
-        .refused(403, "PHASE_CODE_REQUIRED");
+    tour.join(&fans, &eve, "").await.refused(403, "PHASE_CODE_REQUIRED");
     assert_eq!(
         tour.join(&fans, &eve, "bank")
             .await
             .refused(403, "PHASE_CODE_OF_OTHER_PHASE")["phase"],
         "Bank"
     );
-    let guesses = join_all(
-        (0..110).map(async |it| tour.join(&fans, &eve, &format!("FAN{it}0")).await.error()),
-    )
-    .await;
+    let guesses = join_all((0..110).map(async |it| tour.join(&fans, &eve, &format!("FAN{it}0")).await.error())).await;
     assert_eq!(
         [&guesses[0], &guesses[109]],
         ["PHASE_CODE_UNKNOWN", "VOUCHER_TRIES_MAX"]
@@ -165,20 +128,14 @@ async fn a_presale_sells_its_share_and_leaves_the_rest_to_the_next_phase() {
         .await
         .refused(409, "PHASE_SHARE_SOLD");
     ann.buy(0, &["A-1-1", "A-1-2"]).await;
-    ann.reserve(0, &["A-2-1"])
-        .await
-        .refused(409, "PHASE_SHARE_SOLD");
+    ann.reserve(0, &["A-2-1"]).await.refused(409, "PHASE_SHARE_SOLD");
     let best = ann
         .request(0, json!({"best_available": {"count": 1}}))
         .await
         .expect(201);
     assert_ne!(best["seats"][0]["section"], "A");
-    let other =
-        json!({"best_available": {"count": 1, "except": ["A-2-5"]}, "replaces": best["order_id"]});
-    assert_ne!(
-        ann.request(0, other).await.expect(201)["seats"][0]["section"],
-        "A"
-    );
+    let other = json!({"best_available": {"count": 1, "except": ["A-2-5"]}, "replaces": best["order_id"]});
+    assert_ne!(ann.request(0, other).await.expect(201)["seats"][0]["section"], "A");
     let old_pass = ann.pass;
 
     tour.advance_hours(1).await;
@@ -191,9 +148,7 @@ async fn a_presale_sells_its_share_and_leaves_the_rest_to_the_next_phase() {
     assert_eq!(stale.reserve(1, &["A-1-1"]).await.error(), "PASS_EXPIRED");
     ann.buy(0, &["A-1-3", "A-1-4"]).await;
     let ben = tour.admitted(&bank, "ben", "bank").await;
-    ben.reserve(0, &["A-2-1"])
-        .await
-        .refused(409, "PHASE_SHARE_SOLD");
+    ben.reserve(0, &["A-2-1"]).await.refused(409, "PHASE_SHARE_SOLD");
     ben.buy(1, &["A-1-1", "A-1-2", "A-1-3", "A-1-4"]).await;
 
     // The nights' own sale needs no pass, and has the same limit.
@@ -258,8 +213,7 @@ async fn a_reservation_in_a_presale_takes_as_many_commands_as_one_without_phases
                 pass: String::new(),
             }
         } else {
-            tour.admitted(&tour.phase(fields).await, "ann", "FANS")
-                .await
+            tour.admitted(&tour.phase(fields).await, "ann", "FANS").await
         };
         tour.server.backend.freeze();
         let entries = || {

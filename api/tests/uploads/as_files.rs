@@ -30,10 +30,7 @@ async fn upload_both(server: &TestServer) -> (String, String) {
     let olga = server.token("olga", "organizer").await;
     let chart = server.post(CHARTS, &olga, plan()).await.expect(201);
     let picture = upload(server, PICTURES, &olga, PICTURE.to_vec()).await;
-    (
-        id(&chart, "chart_id"),
-        id(&picture.expect(201), "picture_id"),
-    )
+    (id(&chart, "chart_id"), id(&picture.expect(201), "picture_id"))
 }
 
 /// The numbers of documents in the state and in files.
@@ -61,14 +58,8 @@ async fn a_node_without_the_plan_refuses_the_event_and_lists_plans_without_readi
     let (other, blobs) = (another_node(&server).await, &server.backend.blobs);
     let olga = other.token("olga", "organizer").await;
     let listed = other.get(CHARTS, &olga).await.expect(200);
-    assert_eq!(
-        listed["charts"],
-        json!([{"chart_id": chart, "name": "Barn"}])
-    );
-    assert_eq!(
-        other.state.picture(&picture).map(|it| it.kind),
-        Some("image/png")
-    );
+    assert_eq!(listed["charts"], json!([{"chart_id": chart, "name": "Barn"}]));
+    assert_eq!(other.state.picture(&picture).map(|it| it.kind), Some("image/png"));
     assert_eq!(blobs.reads.load(Ordering::SeqCst), 0);
 
     blobs.is_down.store(true, Ordering::SeqCst);
@@ -78,24 +69,14 @@ async fn a_node_without_the_plan_refuses_the_event_and_lists_plans_without_readi
     }
     let mut second = plan();
     second["name"] = json!("Stable");
-    other
-        .post(CHARTS, &olga, second)
-        .await
-        .refused(503, "NOT_READY");
+    other.post(CHARTS, &olga, second).await.refused(503, "NOT_READY");
     assert_eq!(counts(&server), (0, 2));
 
     blobs.is_down.store(false, Ordering::SeqCst);
     let record = other.state.event(text::parse_event(&event).expect("an id"));
     let record = record.expect("it exists");
-    let _pins = other
-        .context
-        .load_documents(&record)
-        .await
-        .expect("its file");
-    assert_eq!(
-        other.get(&path, "").await.expect(200)["sections"],
-        shown["sections"]
-    );
+    let _pins = other.context.load_documents(&record).await.expect("its file");
+    assert_eq!(other.get(&path, "").await.expect(200)["sections"], shown["sections"]);
     assert_eq!(other.get(&picture, "").await.status, 200);
 }
 
@@ -190,13 +171,9 @@ async fn copies_of_a_stored_picture_are_made_once_and_end_with_it() {
     let olga = server.token("olga", "organizer").await;
     let mut original = std::io::Cursor::new(Vec::new());
     let image = image::RgbImage::from_pixel(1_000, 50, image::Rgb([200, 30, 30]));
-    image
-        .write_to(&mut original, image::ImageFormat::Png)
-        .expect("written");
+    image.write_to(&mut original, image::ImageFormat::Png).expect("written");
     let original = original.into_inner();
-    let stored = upload(&server, PICTURES, &olga, original.clone())
-        .await
-        .expect(201);
+    let stored = upload(&server, PICTURES, &olga, original.clone()).await.expect(201);
     let id = stored["picture_id"].as_str().expect("an id");
 
     // This node has not seen the upload.
@@ -206,33 +183,19 @@ async fn copies_of_a_stored_picture_are_made_once_and_end_with_it() {
     let small = futures::future::try_join_all(["small"; 20].map(read))
         .await
         .expect("copies");
-    assert!(
-        small
-            .iter()
-            .all(|(_, file)| file.as_ptr() == small[0].1.as_ptr())
-    );
+    assert!(small.iter().all(|(_, file)| file.as_ptr() == small[0].1.as_ptr()));
     let size = base::halls::image::recognise(&small[0].1).map(|it| (it.width, it.height));
     assert_eq!(size, Ok((320, 16)));
-    let pixels = |file: &[u8]| {
-        image::load_from_memory(file)
-            .expect("a picture")
-            .into_rgb8()
-    };
+    let pixels = |file: &[u8]| image::load_from_memory(file).expect("a picture").into_rgb8();
     let large = read("large").await.expect("a copy").1;
     assert_eq!(pixels(&large), pixels(&original));
     let released = sale::events::pictures::read(context, id).await;
     assert_eq!(released.expect("the picture").1, original);
 
     let path = format!("{PICTURES}/{id}");
-    server
-        .get(&format!("{path}/321"), "")
-        .await
-        .refused(404, "NOT_FOUND");
+    server.get(&format!("{path}/321"), "").await.refused(404, "NOT_FOUND");
     assert_eq!(server.get(&format!("{path}/small"), "").await.status, 200);
-    assert_eq!(
-        server.delete(&format!("{CHARTS}/{id}"), &olga).await.status,
-        204
-    );
+    assert_eq!(server.delete(&format!("{CHARTS}/{id}"), &olga).await.status, 204);
     server
         .get(&format!("{path}/small"), "")
         .await

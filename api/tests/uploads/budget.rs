@@ -19,15 +19,11 @@ async fn every_upload_is_read_within_the_memory_budget() {
     tour.phase(json!({"access": "listed_codes"})).await;
     let account = json!({"holder": "Old Theatre", "iban": "DE89370400440532013000"});
     let change = json!({"revision": 0, "face": {"name": "Old Theatre", "bank_account": account}});
-    server
-        .patch("/api/v1/house", olga, change)
-        .await
-        .expect(200);
+    server.patch("/api/v1/house", olga, change).await.expect(200);
 
     // The other part makes the file too large to go uncounted in `bodies`.
     let text = format!("<Document>{}</Document>", "€".repeat(400_000));
-    let other =
-        String::from_iter((0..10_000_u32).map(|it| it.wrapping_mul(2_654_435_761).to_string()));
+    let other = String::from_iter((0..10_000_u32).map(|it| it.wrapping_mul(2_654_435_761).to_string()));
     let file = files::archive(&[("statement.xml", &text), ("other.txt", &other)]);
     let mut refusals = Vec::new();
     for route in api::routes().into_iter().filter(|route| route.has_file) {

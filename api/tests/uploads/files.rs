@@ -32,8 +32,7 @@ pub fn workbook(rows: &str, sheets: usize, further: &[(&str, &str)]) -> Vec<u8> 
     };
     let sheet = |number| format!(r#"<sheet name="S{number}" sheetId="{number}" r:id="r1"/>"#);
     let sheets: String = (1..=sheets).map(sheet).collect();
-    let book =
-        format!(r#"<workbook xmlns:r="{RELATIONSHIPS}"><sheets>{sheets}</sheets></workbook>"#);
+    let book = format!(r#"<workbook xmlns:r="{RELATIONSHIPS}"><sheets>{sheets}</sheets></workbook>"#);
     let rows = format!("<worksheet><sheetData>{rows}</sheetData></worksheet>");
     let (package, links) = (
         link("officeDocument", "xl/workbook.xml"),
@@ -60,12 +59,7 @@ pub fn with_sheets(sheets: &[&str]) -> Vec<u8> {
             format!(r#"<c t="inlineStr"><is><t>{text}</t></is></c>"#)
         }
     };
-    let row = |line: &str| {
-        format!(
-            "<row>{}</row>",
-            line.split(',').map(cell).collect::<String>()
-        )
-    };
+    let row = |line: &str| format!("<row>{}</row>", line.split(',').map(cell).collect::<String>());
     let (mut names, mut links, mut parts) = (String::new(), String::new(), Vec::new());
     for (id, sheet) in (1..).zip(sheets) {
         names += &format!(r#"<sheet name="S{id}" sheetId="{id}" r:id="r{id}"/>"#);
@@ -76,31 +70,18 @@ pub fn with_sheets(sheets: &[&str]) -> Vec<u8> {
             format!("<worksheet><sheetData>{rows}</sheetData></worksheet>"),
         ));
     }
-    let book =
-        format!(r#"<workbook xmlns:r="{RELATIONSHIPS}"><sheets>{names}</sheets></workbook>"#);
+    let book = format!(r#"<workbook xmlns:r="{RELATIONSHIPS}"><sheets>{names}</sheets></workbook>"#);
     parts.push(("xl/workbook.xml".into(), book));
     let package = link(1, "officeDocument", "xl/workbook.xml");
-    for (name, links) in [
-        ("_rels/.rels", package),
-        ("xl/_rels/workbook.xml.rels", links),
-    ] {
-        parts.push((
-            name.into(),
-            format!("<Relationships>{links}</Relationships>"),
-        ));
+    for (name, links) in [("_rels/.rels", package), ("xl/_rels/workbook.xml.rels", links)] {
+        parts.push((name.into(), format!("<Relationships>{links}</Relationships>")));
     }
-    archive(
-        &parts
-            .iter()
-            .map(|(name, xml)| (&**name, &**xml))
-            .collect::<Vec<_>>(),
-    )
+    archive(&parts.iter().map(|(name, xml)| (&**name, &**xml)).collect::<Vec<_>>())
 }
 
 /// An ODS file with one sheet.
 pub fn open_document(rows: &str) -> Vec<u8> {
-    let content =
-        format!("<office:spreadsheet><table:table>{rows}</table:table></office:spreadsheet>");
+    let content = format!("<office:spreadsheet><table:table>{rows}</table:table></office:spreadsheet>");
     archive(&[
         ("mimetype", "application/vnd.oasis.opendocument.spreadsheet"),
         ("content.xml", &content),
@@ -110,8 +91,7 @@ pub fn open_document(rows: &str) -> Vec<u8> {
 /// Tables, for every route that reads one.
 pub fn tables() -> Vec<Hostile> {
     let cell = r#"<row><c><v>1</v></c></row>"#;
-    let column =
-        |at: u16| [at / 676, at / 26 % 26, at % 26].map(|letter| char::from(b'A' + letter as u8));
+    let column = |at: u16| [at / 676, at / 26 % 26, at % 26].map(|letter| char::from(b'A' + letter as u8));
     let diagonal = (0..2_000).map(|at| {
         let [a, b, c] = column(at);
         format!(r#"<row><c r="{a}{b}{c}{}"><v>1</v></c></row>"#, at + 1)
@@ -129,11 +109,7 @@ pub fn tables() -> Vec<Hostile> {
     let words = format!(r#"<row><c t="inlineStr"><is><t>{words}</t></is></c></row>"#);
     let xls = [&b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"[..], &[0xff; 1_016]].concat();
     vec![
-        (
-            "diagonal.xlsx",
-            workbook(&diagonal, 1, &[]),
-            "empty ones included",
-        ),
+        ("diagonal.xlsx", workbook(&diagonal, 1, &[]), "empty ones included"),
         (
             "expanding.xlsx",
             workbook(&" ".repeat(4 << 20), 1, &[]),
@@ -149,40 +125,31 @@ pub fn tables() -> Vec<Hostile> {
             workbook(cell, 1, &[("xl/styles.xml", &styles)]),
             "bytes of styles",
         ),
-        (
-            "many-sheets.xlsx",
-            workbook(cell, 2_000, &[]),
-            "1000 sheets",
-        ),
+        ("many-sheets.xlsx", workbook(cell, 2_000, &[]), "1000 sheets"),
         (
             "same-part.xlsx",
             workbook(&cell.repeat(3_000), 10, &[]),
             "the same part",
         ),
-        (
-            "long-cell.xlsx",
-            workbook(&words, 1, &[]),
-            "bytes in one cell",
-        ),
+        ("long-cell.xlsx", workbook(&words, 1, &[]), "bytes in one cell"),
         ("repeated.ods", open_document(repeated), "in its cells"),
         ("sectors.xls", xls, "save it as .xlsx"),
-        (
-            "wide.csv",
-            "1,".repeat(20_000).into_bytes(),
-            "16384 columns",
-        ),
+        ("wide.csv", "1,".repeat(20_000).into_bytes(), "16384 columns"),
     ]
 }
 
 /// Hall plans that are no tables.
 pub fn plans() -> Vec<Hostile> {
-    let rows = (0..400).map(|row| format!(r#"{{"label":"{row}","line":{{"from":[0,{row}],"to":[100000,{row}]}},"count":2000,"category":"A"}}"#));
+    let rows = (0..400).map(|row| {
+        format!(r#"{{"label":"{row}","line":{{"from":[0,{row}],"to":[100000,{row}]}},"count":2000,"category":"A"}}"#)
+    });
     let rows = rows.collect::<Vec<_>>().join(",");
     let chairs = format!(
         r#"{{"usher_chart":1,"name":"Hall","size":[200000,200000],"focus":[0,0],"categories":[{{"key":"A","name":"All"}}],"blocks":[{{"name":"All","rows":[{rows}]}}]}}"#
     );
     let series: String = (0..400).map(|row| format!("{row},1-2000\n")).collect();
-    let entities = r#"<!DOCTYPE svg [<!ENTITY a "aaaaaaaaaa"><!ENTITY b "&a;&a;&a;&a;&a;&a;&a;&a;">]><svg><text>&b;</text></svg>"#;
+    let entities =
+        r#"<!DOCTYPE svg [<!ENTITY a "aaaaaaaaaa"><!ENTITY b "&a;&a;&a;&a;&a;&a;&a;&a;">]><svg><text>&b;</text></svg>"#;
     vec![
         ("chairs.json", chairs.into_bytes(), "750000 chairs"),
         (
@@ -201,8 +168,7 @@ pub fn plans() -> Vec<Hostile> {
 
 /// Lists of tickets that are no tables.
 pub fn ticket_lists() -> Vec<Hostile> {
-    let list =
-        |tickets: Vec<String>| format!(r#"{{"tickets":[{}]}}"#, tickets.join(",")).into_bytes();
+    let list = |tickets: Vec<String>| format!(r#"{{"tickets":[{}]}}"#, tickets.join(",")).into_bytes();
     let own_fields = (0..5_000).map(|number| format!(r#"{{"{number}":""}}"#));
     vec![
         ("own-fields.json", list(own_fields.collect()), "500 columns"),
@@ -220,13 +186,7 @@ fn png(width: u32, height: u32, [depth, colours]: [u8; 2], padding: usize) -> Ve
         let mut crc = Crc::new();
         crc.update(kind);
         crc.update(data);
-        [
-            &(data.len() as u32).to_be_bytes(),
-            kind,
-            data,
-            &crc.sum().to_be_bytes(),
-        ]
-        .concat()
+        [&(data.len() as u32).to_be_bytes(), kind, data, &crc.sum().to_be_bytes()].concat()
     };
     let header = [
         &width.to_be_bytes()[..],
@@ -264,9 +224,5 @@ pub fn pictures() -> Vec<Hostile> {
         b"VP8 \x0a\0\0\0\x10\x40\0\x9d\x01\x2a\xff\x3f\xff\x3f",
     ];
     let files = files.map(|(name, file)| (name, file, "pixels are too many"));
-    [
-        &files[..],
-        &[("frame.webp", frame.concat(), "a frame is larger")],
-    ]
-    .concat()
+    [&files[..], &[("frame.webp", frame.concat(), "a frame is larger")]].concat()
 }

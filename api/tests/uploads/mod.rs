@@ -27,8 +27,7 @@ fn plan() -> Value {
 
 fn event_in(chart: &Value) -> Value {
     let mut event = example();
-    (event["sections"], event["chart"], event["prices"]) =
-        (Value::Null, chart.clone(), json!({"A": 100}));
+    (event["sections"], event["chart"], event["prices"]) = (Value::Null, chart.clone(), json!({"A": 100}));
     event
 }
 
@@ -58,9 +57,7 @@ async fn cover_sheets_and_unused_dates_are_skipped_in_every_kind_of_list() {
     let server = TestServer::start().await;
     let event = format!("/api/v1/events/{}", server.event(|_| ()).await);
     let olga = server.token("olga", "organizer").await;
-    let send = async |path: &str, sheets: &[&str]| {
-        upload(&server, path, &olga, files::with_sheets(sheets)).await
-    };
+    let send = async |path: &str, sheets: &[&str]| upload(&server, path, &olga, files::with_sheets(sheets)).await;
     let cover = "Ticket codes\nName,First night\nSaved,2026-11-02";
     let list = "Barcode,Name,Row,Seat,Cancelled on\nTK-1,Ada,A,1\nTK-2,Ben,A,2,2026-11-01";
     send(&format!("{CHARTS}?check=true&name=Barn"), &[cover, list])
@@ -94,9 +91,7 @@ async fn ods_xls_and_html_are_read_in_every_kind_of_list() {
             line.map(|text| format!("<{cell}><{inner}>{text}</{inner}></{cell}>"))
                 .concat()
         };
-        lines
-            .map(|line| format!("<{row}>{}</{row}>", cells(line)))
-            .concat()
+        lines.map(|line| format!("<{row}>{}</{row}>", cells(line))).concat()
     };
     // The records of a sheet: its start, a label for each cell, and its end.
     let mut xls = vec![9, 8, 4, 0, 0, 0, 0x10, 0];
@@ -109,33 +104,18 @@ async fn ods_xls_and_html_are_read_in_every_kind_of_list() {
     }
     xls.extend([10, 0, 0, 0]);
     let ods = files::open_document(&rows("table:table-row", "table:table-cell", "text:p"));
-    let html = format!(
-        "<html><body><table>{}</table></body></html>",
-        rows("tr", "td", "b")
-    );
+    let html = format!("<html><body><table>{}</table></body></html>", rows("tr", "td", "b"));
     for file in [ods, xls, html.into()] {
         let send = async |path: &str| upload(&server, path, &olga, file.clone()).await.expect(200);
         send(&format!("{CHARTS}?check=true&name=Barn")).await;
         let read = send(&format!("{event}/guest-list/preview")).await;
-        assert_eq!(
-            read["guests"],
-            json!([{"name": "Ada Quill"}, {"name": "Ben Orr"}])
-        );
-        let read = send(&format!(
-            "{event}/imported-tickets?check=true&accept_seats=true"
-        ))
-        .await;
+        assert_eq!(read["guests"], json!([{"name": "Ada Quill"}, {"name": "Ben Orr"}]));
+        let read = send(&format!("{event}/imported-tickets?check=true&accept_seats=true")).await;
         assert_eq!(read["valid"], 2);
         assert_eq!(read["first"]["code"], "TK-1");
     }
     let path = format!("{event}/imported-tickets");
-    let refusal = upload(
-        &server,
-        &path,
-        &olga,
-        b"<html><p>Sign in</p></html>".to_vec(),
-    )
-    .await;
+    let refusal = upload(&server, &path, &olga, b"<html><p>Sign in</p></html>".to_vec()).await;
     assert_eq!(
         refusal.expect(422)["preview"]["faults"][0]["cause"]["code"],
         "markup_without_table"
@@ -162,9 +142,7 @@ async fn a_guest_list_that_would_be_misread_gives_no_guests() {
         ),
     ] {
         let path = format!("/api/v1/events/{event}/guest-list/preview");
-        let read = upload(&server, &path, &olga, file.clone())
-            .await
-            .expect(200);
+        let read = upload(&server, &path, &olga, file.clone()).await.expect(200);
         assert_eq!(read["guests"], json!([]));
         assert_eq!(read["preview"]["faults"][0]["code"], fault);
         let read = upload(&server, &format!("{path}?{answer}"), &olga, file)
@@ -183,14 +161,11 @@ async fn struck_through_tickets_need_a_decision() {
     let server = TestServer::start().await;
     let event = server.event(|_| ()).await;
     let olga = server.token("olga", "organizer").await;
-    let rows = [(0, "Barcode"), (0, "TK-1"), (1, "TK-2")].map(|(style, text)| {
-        format!(r#"<row><c s="{style}" t="inlineStr"><is><t>{text}</t></is></c></row>"#)
-    });
+    let rows = [(0, "Barcode"), (0, "TK-1"), (1, "TK-2")]
+        .map(|(style, text)| format!(r#"<row><c s="{style}" t="inlineStr"><is><t>{text}</t></is></c></row>"#));
     let file = files::workbook(&rows.concat(), 1, &[("xl/styles.xml", STYLES)]);
     let path = format!("/api/v1/events/{event}/imported-tickets?check=true");
-    let refusal = upload(&server, &path, &olga, file.clone())
-        .await
-        .expect(422);
+    let refusal = upload(&server, &path, &olga, file.clone()).await.expect(422);
     assert_eq!(refusal["preview"]["faults"][0]["code"], "struck_through");
     let read = upload(&server, &format!("{path}&void=struck"), &olga, file)
         .await
@@ -204,15 +179,8 @@ async fn a_far_cell_of_a_workbook_takes_no_memory() {
     let server = TestServer::start().await;
     let event = server.event(|_| ()).await;
     let olga = server.token("olga", "organizer").await;
-    let cell = |at: &str, text: &str| {
-        format!(r#"<row><c r="{at}" t="inlineStr"><is><t>{text}</t></is></c></row>"#)
-    };
-    let rows = [
-        cell("A1", "code"),
-        cell("A2", "ABC-123"),
-        cell("XFD1048576", "note"),
-    ]
-    .concat();
+    let cell = |at: &str, text: &str| format!(r#"<row><c r="{at}" t="inlineStr"><is><t>{text}</t></is></c></row>"#);
+    let rows = [cell("A1", "code"), cell("A2", "ABC-123"), cell("XFD1048576", "note")].concat();
     let path = format!("/api/v1/events/{event}/imported-tickets?check=true");
     let read = upload(&server, &path, &olga, files::workbook(&rows, 1, &[]))
         .await
@@ -234,19 +202,14 @@ async fn long_lists_are_refused_by_their_length() {
             json!({"about": {"questions": [question]}}),
             "about.questions[0].options",
         ),
-        (
-            json!({"sections": vec![json!({"name": "A"}); 2_001]}),
-            "sections",
-        ),
+        (json!({"sections": vec![json!({"name": "A"}); 2_001]}), "sections"),
     ] {
         let refusal = server.patch(&own, &olga, change).await.expect(422);
         assert_eq!(refusal["field"], field);
     }
     for field in ["seats", "categories"] {
         let voucher = json!({"name": "Press", "code": "PRESS", field: texts(5_001)});
-        let refusal = server
-            .post(&format!("{own}/vouchers"), &olga, voucher)
-            .await;
+        let refusal = server.post(&format!("{own}/vouchers"), &olga, voucher).await;
         assert_eq!(refusal.expect(422)["field"], field);
     }
     let chart = server.post(CHARTS, &olga, plan()).await.expect(201);
@@ -268,10 +231,7 @@ async fn a_house_neither_sees_nor_pins_the_unpublished_hall_of_another_one() {
         server.token("otto", "organizer").await,
     );
     let listed = async |query: &str, token: &str| {
-        let list = server
-            .get(&format!("{CHARTS}{query}"), token)
-            .await
-            .expect(200);
+        let list = server.get(&format!("{CHARTS}{query}"), token).await.expect(200);
         list["charts"].as_array().expect("a list").len()
     };
     let chart = server.post(CHARTS, &olga, plan()).await.expect(201);

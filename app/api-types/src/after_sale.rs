@@ -282,9 +282,7 @@ impl AfterSaleRules {
             pass_on: !rules.is_personal,
             returns: rules.returns.map(ReturnRules::of),
             resale: rules.resale.map(ReturnRules::of),
-            ends_at: Some(rules.ends_at)
-                .filter(|at| *at > Timestamp(0))
-                .map(text::time),
+            ends_at: Some(rules.ends_at).filter(|at| *at > Timestamp(0)).map(text::time),
             returns_end_at: details.returns_end_at.map(text::time),
             law: rules.law.map(Jurisdiction::of),
         })

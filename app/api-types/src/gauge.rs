@@ -34,8 +34,6 @@ impl Gauge {
     /// The first of the gauges with the largest sold part.
     pub fn fullest<'a>(gauges: impl IntoIterator<Item = &'a Self>) -> Option<&'a Self> {
         let part = |it: &Self| u128::from(it.sold) * 1_000_000 / u128::from(it.capacity.max(1));
-        gauges
-            .into_iter()
-            .min_by_key(|it| std::cmp::Reverse(part(it)))
+        gauges.into_iter().min_by_key(|it| std::cmp::Reverse(part(it)))
     }
 }

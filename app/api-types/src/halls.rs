@@ -123,10 +123,7 @@ impl PlaceView {
     /// [`Self::name`] without commas, as released fields of the API have it.
     pub fn plain_name(&self, [row, seat]: [&str; 2]) -> String {
         if self.has_numbered_row() {
-            format!(
-                "{} {row} {} {seat} {}",
-                self.block, self.row_label, self.seat_label
-            )
+            format!("{} {row} {} {seat} {}", self.block, self.row_label, self.seat_label)
         } else {
             self.label()
         }

@@ -105,20 +105,8 @@ impl ColumnMeaning {
         Self::Postcode,
     ];
     /// Of an access list with codes.
-    pub const OF_CODES: &[Self] = &[
-        Self::Ignore,
-        Self::Status,
-        Self::VoidIf,
-        Self::ValidIf,
-        Self::Code,
-    ];
-    pub const OF_ADDRESSES: &[Self] = &[
-        Self::Ignore,
-        Self::Status,
-        Self::VoidIf,
-        Self::ValidIf,
-        Self::Email,
-    ];
+    pub const OF_CODES: &[Self] = &[Self::Ignore, Self::Status, Self::VoidIf, Self::ValidIf, Self::Code];
+    pub const OF_ADDRESSES: &[Self] = &[Self::Ignore, Self::Status, Self::VoidIf, Self::ValidIf, Self::Email];
 
     /// As in JSON and in the query.
     pub fn name(self) -> String {

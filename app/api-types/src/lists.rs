@@ -39,9 +39,7 @@ impl Column {
 #[serde(deny_unknown_fields)]
 pub struct ListQuery {
     /// Ids of 1 to 60 of your events, separated by commas.
-    #[param(
-        pattern = "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}(,[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}){0,59}$"
-    )]
+    #[param(pattern = "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}(,[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}){0,59}$")]
     pub events: String,
     /// First order date, in the venue's time zone.
     #[param(format = "date")]

@@ -499,10 +499,7 @@ impl TicketAnswers {
     }
 
     pub fn is_asked(&self, question: &Question) -> bool {
-        question
-            .id
-            .as_ref()
-            .is_none_or(|id| !self.not_asked.contains(id))
+        question.id.as_ref().is_none_or(|id| !self.not_asked.contains(id))
     }
 }
 

@@ -40,11 +40,7 @@ impl Code {
     }
 
     pub const fn new(status: StatusCode, error: &'static str, title: &'static str) -> Self {
-        Self {
-            status,
-            error,
-            title,
-        }
+        Self { status, error, title }
     }
 
     /// Whether the same request may succeed soon: the node is overloaded, or the outcome is not known yet.
@@ -655,11 +651,7 @@ impl Problem {
     /// The complete response to the request with the id `instance`.
     pub fn render(self, instance: &str) -> Response {
         let parts = *self.0;
-        let Code {
-            status,
-            error,
-            title,
-        } = parts.code;
+        let Code { status, error, title } = parts.code;
         let mut kind = String::with_capacity(TYPE_PREFIX.len() + error.len());
         kind.push_str(TYPE_PREFIX);
         kind.extend(error.chars().map(|letter| match letter {
@@ -710,9 +702,7 @@ impl From<BlobError> for Problem {
             BlobError::DiskFull => disk_full(),
             // The text has paths of the node, and is in its log.
             BlobError::Disk(_) => Problem::new(Code::NOT_READY, "the disk of this node has failed"),
-            BlobError::Unavailable | BlobError::TooFewCopies { .. } => {
-                Problem::new(Code::NOT_READY, error.to_string())
-            }
+            BlobError::Unavailable | BlobError::TooFewCopies { .. } => Problem::new(Code::NOT_READY, error.to_string()),
         }
     }
 }

@@ -137,10 +137,7 @@ pub struct RestoreDecision {
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum RestoreQuestion {
     /// A part of the payment of `paid` was refunded after the backup. The answer is `refunded_tickets`.
-    WhichTickets {
-        paid: Price,
-        tickets: Vec<RestoreTicket>,
-    },
+    WhichTickets { paid: Price, tickets: Vec<RestoreTicket> },
     /// A refund was open at the backup, and the provider has not made it. The answer is `paid_out` or `still_owed`.
     PaidOtherwise,
 }

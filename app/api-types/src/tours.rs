@@ -189,9 +189,6 @@ impl Access {
 
     /// Whether the organizer uploads files.
     pub fn has_list(self) -> bool {
-        matches!(
-            self,
-            Self::ListedCodes | Self::MemberNumbers | Self::EmailAddresses
-        )
+        matches!(self, Self::ListedCodes | Self::MemberNumbers | Self::EmailAddresses)
     }
 }

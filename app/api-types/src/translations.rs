@@ -72,12 +72,7 @@ impl From<TranslationMap> for Translations {
 /// The inverse of [`Translations::from`].
 pub fn to_map(texts: &[TranslatedText]) -> TranslationMap {
     let entry = |it: &Translation| (it.language.clone(), it.text.clone());
-    let text = |it: &TranslatedText| {
-        (
-            it.original.clone(),
-            it.translations.iter().map(entry).collect(),
-        )
-    };
+    let text = |it: &TranslatedText| (it.original.clone(), it.translations.iter().map(entry).collect());
     texts.iter().map(text).collect()
 }
 

@@ -173,12 +173,8 @@ impl DiscountView {
     pub fn read(self) -> Result<Discount, (&'static str, String)> {
         match (self.amount, self.share, self.price) {
             (None, None, None) => Ok(Discount::Nothing),
-            (Some(amount), None, None) if (1..=PRICE_MAX).contains(&amount) => {
-                Ok(Discount::Amount(Money(amount)))
-            }
-            (None, Some(share), None) if (1..=10_000).contains(&share) => {
-                Ok(Discount::Share(share))
-            }
+            (Some(amount), None, None) if (1..=PRICE_MAX).contains(&amount) => Ok(Discount::Amount(Money(amount))),
+            (None, Some(share), None) if (1..=10_000).contains(&share) => Ok(Discount::Share(share)),
             (None, None, Some(price)) if price <= PRICE_MAX => Ok(Discount::Price(Money(price))),
             (Some(_), None, None) => Err(("amount", format!("1 to {PRICE_MAX}"))),
             (None, Some(_), None) => Err(("share", "1 to 10000".to_owned())),

@@ -121,8 +121,7 @@ impl AlarmRecords {
     }
 
     pub(crate) fn drop_removed_nodes(&mut self, registry: &Registry) {
-        self.reports
-            .retain(|node, _| registry.node(*node).is_some());
+        self.reports.retain(|node, _| registry.node(*node).is_some());
         self.end_episodes(None);
     }
 
@@ -130,8 +129,7 @@ impl AlarmRecords {
     pub(crate) fn is_consistent(&self, registry: &Registry) -> bool {
         let lasting = self.episodes.values().filter(|it| it.ended_at.is_none());
         let mut nodes = self.reports.keys();
-        nodes.all(|node| registry.node(*node).is_some())
-            && lasting.map(|it| it.kind).eq(self.reported_kinds())
+        nodes.all(|node| registry.node(*node).is_some()) && lasting.map(|it| it.kind).eq(self.reported_kinds())
     }
 }
 
@@ -147,12 +145,7 @@ impl Catalogue {
         staying.flat_map(|(node, _)| self.alarms.report(node).iter().map(move |it| (node, it)))
     }
 
-    pub(crate) fn report_alarms(
-        &mut self,
-        node: u64,
-        alarms: &[Alarm],
-        at: Timestamp,
-    ) -> CatalogueOutcome {
+    pub(crate) fn report_alarms(&mut self, node: u64, alarms: &[Alarm], at: Timestamp) -> CatalogueOutcome {
         if self.registry.node(node).is_none() {
             return Err(CatalogueRejection::NodeUnknown);
         }
@@ -170,11 +163,7 @@ impl Catalogue {
         Ok(CatalogueAcceptance::SettingsRecorded)
     }
 
-    pub(crate) fn record_alarms_mailed(
-        &mut self,
-        kinds: &[AlarmKind],
-        at: Timestamp,
-    ) -> CatalogueOutcome {
+    pub(crate) fn record_alarms_mailed(&mut self, kinds: &[AlarmKind], at: Timestamp) -> CatalogueOutcome {
         for &kind in kinds {
             // A node with a full disk sends its email before it can report.
             let unreported = Episode {

@@ -84,12 +84,7 @@ impl Overview {
 
 impl Contents {
     /// Calculates the figures of an event from its slices, which are stored in `file`. The caller adds the overview.
-    pub fn of(
-        slices: &[Ledger],
-        file: BlobId,
-        archived_at: Timestamp,
-        has_imported_details: bool,
-    ) -> Self {
+    pub fn of(slices: &[Ledger], file: BlobId, archived_at: Timestamp, has_imported_details: bool) -> Self {
         let (mut orders, mut totals, mut times) = (0, Totals::default(), Vec::new());
         for slice in slices {
             for order in slice.orders() {
@@ -128,9 +123,7 @@ impl Contents {
 /// The times of an order's postings and documents.
 fn booking_times(slice: &Ledger, order: &Order) -> Vec<Timestamp> {
     let invoice = order.invoice().unwrap_or_default();
-    let issued = invoice
-        .invoice_numbers()
-        .chain(invoice.correction_numbers());
+    let issued = invoice.invoice_numbers().chain(invoice.correction_numbers());
     let issued = issued.filter(|it| it.exists()).map(|it| it.at());
     let postings = slice.postings(order);
     let times = issued.chain(postings.iter().map(|posting| posting.at));
@@ -159,11 +152,7 @@ impl AccountSum {
             sums.entry(debit).or_default().0 += unsigned(total.amount.abs());
             sums.entry(credit).or_default().1 += unsigned(total.amount.abs());
         }
-        let sum = |(account, (debit, credit))| Self {
-            account,
-            debit,
-            credit,
-        };
+        let sum = |(account, (debit, credit))| Self { account, debit, credit };
         sums.into_iter().map(sum).collect()
     }
 }

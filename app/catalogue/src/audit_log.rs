@@ -25,11 +25,7 @@ pub enum Actor {
     /// The holder of a client certificate with this common name.
     Certificate { name: String, role: String },
     /// The holder of a key of the HTTP API.
-    Key {
-        id: KeyId,
-        name: String,
-        role: String,
-    },
+    Key { id: KeyId, name: String, role: String },
     /// A user with a token of the identity provider. `id` is a hash of issuer and subject.
     Person { id: u128, role: String },
     /// A command that changed the data directory of a stopped node.

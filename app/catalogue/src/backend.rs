@@ -17,8 +17,8 @@ use crate::blobs::BlobStore;
 use crate::feed::{FeedError, FeedLine};
 use crate::subscriptions::{Subscription, SubscriptionId, Subscriptions};
 use crate::{
-    AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, Drafts,
-    EventRecord, House, KeyId, KeyRecord, Lookup, Restore,
+    AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, Drafts, EventRecord, House, KeyId,
+    KeyRecord, Lookup, Restore,
 };
 
 /// The system group, where a method of [`Backend`] or a [`BackendError`] names a shard.
@@ -115,11 +115,7 @@ pub trait Shards: Send + Sync + 'static {
     ///
     /// # Errors
     /// `look` was not called.
-    fn read(
-        &self,
-        shard: ShardId,
-        look: &mut dyn FnMut(&Ledger, Freshness),
-    ) -> Result<(), NoReplica>;
+    fn read(&self, shard: ShardId, look: &mut dyn FnMut(&Ledger, Freshness)) -> Result<(), NoReplica>;
 
     /// Resolves when the local replica of `shard` has applied an entry after `index`.
     fn changed(&self, shard: ShardId, index: u64) -> BoxFuture<'_, ()>;
@@ -154,11 +150,7 @@ pub trait Shards: Send + Sync + 'static {
     }
 
     /// Answers from a replica, which may lag.
-    fn look_up(
-        &self,
-        shard: ShardId,
-        lookup: Lookup,
-    ) -> BoxFuture<'_, Result<Option<u64>, NoReplica>> {
+    fn look_up(&self, shard: ShardId, lookup: Lookup) -> BoxFuture<'_, Result<Option<u64>, NoReplica>> {
         Box::pin(async move {
             let mut answer = None;
             self.read(shard, &mut |ledger, _| answer = lookup.answer(ledger))?;
@@ -199,11 +191,7 @@ pub trait SaleBackend: Shards {
 
     /// Waits until the local replica of `shard` contains everything that was acknowledged before this call (ReadIndex),
     /// so that a following [`Shards::read`] is linearizable.
-    fn catch_up(
-        &self,
-        shard: ShardId,
-        deadline: Duration,
-    ) -> BoxFuture<'_, Result<(), BackendError>>;
+    fn catch_up(&self, shard: ShardId, deadline: Duration) -> BoxFuture<'_, Result<(), BackendError>>;
 
     /// Resolves when the node begins to stop. Endless responses end then.
     fn stopping(&self) -> BoxFuture<'_, ()> {
@@ -250,12 +238,7 @@ pub trait Backend: SaleBackend {
 
     /// Consecutive facts of a group from number `from` on: at most `limit`, and at least one unless the local replica has not reached
     /// `from`. It may wait for the disk, so callers set a deadline.
-    fn read_feed(
-        &self,
-        group: ShardId,
-        from: u64,
-        limit: usize,
-    ) -> BoxFuture<'_, Result<Vec<FeedLine>, FeedError>>;
+    fn read_feed(&self, group: ShardId, from: u64, limit: usize) -> BoxFuture<'_, Result<Vec<FeedLine>, FeedError>>;
 
     /// As [`Catalogue::awaits_reconciliation`], in the local replica.
     fn awaits_reconciliation(&self) -> bool;

@@ -75,22 +75,13 @@ pub enum BlobError {
 /// The files of the cluster, through this node. Calls have no deadline: they fail when a transfer makes no progress.
 pub trait BlobStore: Send + Sync {
     /// Stores a file on this node and on as many others as `copies` requires.
-    fn store(
-        &self,
-        kind: BlobKind,
-        bytes: Bytes,
-        copies: Copies,
-    ) -> BoxFuture<'_, Result<BlobId, BlobError>>;
+    fn store(&self, kind: BlobKind, bytes: Bytes, copies: Copies) -> BoxFuture<'_, Result<BlobId, BlobError>>;
 
     /// A whole file, verified against its hash. A missing or damaged copy is replaced from another node first.
     fn read(&self, key: BlobKey) -> BoxFuture<'_, Result<Bytes, BlobError>>;
 
     /// A part of a file, not verified, and shorter at the end of the file. A missing file is fetched first.
-    fn read_range(
-        &self,
-        key: BlobKey,
-        range: Range<u64>,
-    ) -> BoxFuture<'_, Result<Bytes, BlobError>>;
+    fn read_range(&self, key: BlobKey, range: Range<u64>) -> BoxFuture<'_, Result<Bytes, BlobError>>;
 }
 
 impl Catalogue {

@@ -12,8 +12,8 @@ use people::shares::Usage;
 use crate::events::numbered_seats;
 use crate::subscriptions::SUBSCRIPTIONS_PER_HOUSE_MAX;
 use crate::{
-    CLOSINGS_PER_HOUSE_MAX, Capacity, Catalogue, DocumentCap, KEYS_MAX, SCANNERS_MAX,
-    SCANNERS_PER_HOUSE_MAX, SCANNERS_PER_MEMBER_MAX,
+    CLOSINGS_PER_HOUSE_MAX, Capacity, Catalogue, DocumentCap, KEYS_MAX, SCANNERS_MAX, SCANNERS_PER_HOUSE_MAX,
+    SCANNERS_PER_MEMBER_MAX,
 };
 
 /// Use of a store by each owner, who is usually a house.
@@ -59,14 +59,8 @@ impl Catalogue {
             let usage = catalogue.document_usage();
             let (bytes, in_memory) = (usage.bytes, usage.memory_bytes);
             caps.extend(document_caps(["documents", "house_documents"], usage.count));
-            caps.extend(document_caps(
-                ["document_bytes", "house_document_bytes"],
-                bytes,
-            ));
-            caps.extend(document_caps(
-                ["hall_plan_bytes", "house_hall_plan_bytes"],
-                in_memory,
-            ));
+            caps.extend(document_caps(["document_bytes", "house_document_bytes"], bytes));
+            caps.extend(document_caps(["hall_plan_bytes", "house_hall_plan_bytes"], in_memory));
         });
         caps.extend(event_caps(read, &capacity));
         caps.extend(deletion_caps(read, deleted, capacity.deleted_events));
@@ -78,10 +72,7 @@ impl Catalogue {
 }
 
 fn document_caps([all, house]: [&'static str; 2], cap: DocumentCap) -> [Cap; 2] {
-    let both = [
-        (all, cap.used, cap.max),
-        (house, cap.house_used, cap.house_max),
-    ];
+    let both = [(all, cap.used, cap.max), (house, cap.house_used, cap.house_max)];
     both.map(|(name, used, max)| Cap { name, used, max })
 }
 
@@ -99,11 +90,7 @@ fn event_caps(read: Reader<'_, Catalogue>, capacity: &Capacity) -> Vec<Cap> {
     );
     let seats = [
         Cap::new("seats", seats.total(), SEATS_PER_CLUSTER_MAX as usize),
-        Cap::new(
-            "house_seats",
-            seats.largest(),
-            SEATS_PER_ORGANIZER_MAX as usize,
-        ),
+        Cap::new("house_seats", seats.largest(), SEATS_PER_ORGANIZER_MAX as usize),
     ];
     let events = events.with_share(["events", "house_events"], capacity.events);
     let sections = sections.with_share(["sections", "house_sections"], capacity.sections);
@@ -155,8 +142,7 @@ fn house_caps(read: Reader<'_, Catalogue>, capacity: &Capacity) -> [Cap; 4] {
             webhooks.add(subscription.house.0, 1);
         },
     );
-    let [all, mut house] =
-        webhooks.with_share(["webhooks", "house_webhooks"], capacity.subscriptions);
+    let [all, mut house] = webhooks.with_share(["webhooks", "house_webhooks"], capacity.subscriptions);
     house.max = house.max.min(SUBSCRIPTIONS_PER_HOUSE_MAX as u64);
     [
         all,
@@ -186,8 +172,7 @@ fn most_closings(read: Reader<'_, Catalogue>) -> u32 {
 }
 
 fn key_caps(read: Reader<'_, Catalogue>, now: Timestamp) -> [Cap; 4] {
-    let (mut keys, mut of_house, mut of_member) =
-        (0, Uses::<u128>::default(), Uses(BTreeMap::new()));
+    let (mut keys, mut of_house, mut of_member) = (0, Uses::<u128>::default(), Uses(BTreeMap::new()));
     visit_in_pages(
         read,
         |it| &it.keys,
@@ -207,10 +192,6 @@ fn key_caps(read: Reader<'_, Catalogue>, now: Timestamp) -> [Cap; 4] {
         Cap::new("api_keys", keys, KEYS_MAX),
         Cap::new("scanners", of_house.total(), SCANNERS_MAX),
         Cap::new("house_scanners", of_house.largest(), SCANNERS_PER_HOUSE_MAX),
-        Cap::new(
-            "member_scanners",
-            of_member.largest(),
-            SCANNERS_PER_MEMBER_MAX,
-        ),
+        Cap::new("member_scanners", of_member.largest(), SCANNERS_PER_MEMBER_MAX),
     ]
 }

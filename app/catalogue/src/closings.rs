@@ -63,30 +63,20 @@ impl Catalogue {
     }
 
     /// Stores a closing. `after` is the number of the person's latest one in this currency, and 0 if there is none.
-    pub(super) fn close_till(
-        &mut self,
-        house: HouseId,
-        after: u32,
-        closing: &Closing,
-    ) -> CatalogueOutcome {
+    pub(super) fn close_till(&mut self, house: HouseId, after: u32, closing: &Closing) -> CatalogueOutcome {
         let latest = |is_wanted: &dyn Fn(&Closing) -> bool| {
-            let found = self
-                .closings(house)
-                .rev()
-                .find(|(_, known)| is_wanted(known));
+            let found = self.closings(house).rev().find(|(_, known)| is_wanted(known));
             found.map(|(number, _)| number)
         };
         if let Some(number) = latest(&|known| known.id == closing.id) {
             return Ok(CatalogueAcceptance::TillClosed { number });
         }
-        let of_clerk =
-            |known: &Closing| known.clerk == closing.clerk && known.currency == closing.currency;
+        let of_clerk = |known: &Closing| known.clerk == closing.clerk && known.currency == closing.currency;
         if latest(&of_clerk).unwrap_or(0) != after {
             return Err(CatalogueRejection::ClosingConflict);
         }
-        let is_too_large = closing.content.len() > CLOSING_BYTES_MAX
-            || closing.sums.len() > WAYS_MAX
-            || closing.currency.len() > 3;
+        let is_too_large =
+            closing.content.len() > CLOSING_BYTES_MAX || closing.sums.len() > WAYS_MAX || closing.currency.len() > 3;
         if is_too_large {
             return Err(CatalogueRejection::ClosingTooLarge);
         }
@@ -94,8 +84,7 @@ impl Catalogue {
         if number > CLOSINGS_PER_HOUSE_MAX {
             return Err(CatalogueRejection::ClosingsMax);
         }
-        self.closings
-            .insert((house, number), Arc::new(closing.clone()));
+        self.closings.insert((house, number), Arc::new(closing.clone()));
         Ok(CatalogueAcceptance::TillClosed { number })
     }
 }

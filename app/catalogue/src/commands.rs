@@ -8,12 +8,8 @@ use people::HouseId;
 
 use super::deliveries::{FeedPosition, Message, Report};
 use super::records::{EventRecord, KeyId, KeyRecord};
-use super::subscriptions::{
-    NewSubscription, SUBSCRIPTIONS_PER_HOUSE_MAX, Settings, SubscriptionId,
-};
-use super::{
-    Closing, DocumentFile, DocumentId, Draft, DraftId, EventDetails, House, KeyBinding, Piece,
-};
+use super::subscriptions::{NewSubscription, SUBSCRIPTIONS_PER_HOUSE_MAX, Settings, SubscriptionId};
+use super::{Closing, DocumentFile, DocumentId, Draft, DraftId, EventDetails, House, KeyBinding, Piece};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CatalogueCommand {
@@ -449,9 +445,7 @@ pub enum CatalogueRejection {
     ClusterSeatsMax { max: u64 },
     #[error("all events of the cluster may have {max} sections together")]
     ClusterSectionsMax { max: u64 },
-    #[error(
-        "this house has used its share of the cluster's events or sections; archive past events"
-    )]
+    #[error("this house has used its share of the cluster's events or sections; archive past events")]
     HouseShareMax,
     #[error("this Idempotency-Key was used for another request; use a new one")]
     IdempotencyKeyReused,
@@ -492,9 +486,7 @@ pub enum CatalogueRejection {
     SubscriptionInvalid,
     #[error("the webhook was changed at the same time; try again")]
     SubscriptionConflict,
-    #[error(
-        "a house can have {SUBSCRIPTIONS_PER_HOUSE_MAX} webhooks, and fewer when the cluster has many; delete one"
-    )]
+    #[error("a house can have {SUBSCRIPTIONS_PER_HOUSE_MAX} webhooks, and fewer when the cluster has many; delete one")]
     SubscriptionsMax,
     #[error("too many messages of this webhook wait to be sent; try again later")]
     QueuedMessagesMax,
@@ -512,13 +504,9 @@ pub enum CatalogueRejection {
     NodeIdTaken,
     #[error("a node with this id was removed, and ids are never reused; draw a new one")]
     NodeWasRemoved,
-    #[error(
-        "node {node} has this address; use another one, or take its place with `usher start --replace`"
-    )]
+    #[error("node {node} has this address; use another one, or take its place with `usher start --replace`")]
     AddressTaken { node: u64 },
-    #[error(
-        "the node is registered with another role, which never changes; add a node with a new id"
-    )]
+    #[error("the node is registered with another role, which never changes; add a node with a new id")]
     RoleDiffers,
     #[error("shards are being added; wait until `usher cluster members` shows no remaining steps")]
     ShardsBeingAdded,
@@ -554,18 +542,14 @@ pub enum CatalogueRejection {
     ScannersMax,
     #[error("no such key; `usher key list` shows all keys")]
     KeyUnknown,
-    #[error(
-        "the placement is incomplete, has the wrong number of voters, or names a node that may not vote"
-    )]
+    #[error("the placement is incomplete, has the wrong number of voters, or names a node that may not vote")]
     PlacementInvalid,
     #[error(
         "this needs cluster version {required}: initialize a new cluster (usher init), or upgrade every node and then raise the \
          version (usher cluster upgrade --finish)"
     )]
     VersionTooLow { required: u16 },
-    #[error(
-        "the cluster is at version {version}, which the node's release does not support; install a newer one"
-    )]
+    #[error("the cluster is at version {version}, which the node's release does not support; install a newer one")]
     NodeTooOld { version: u16 },
 }
 

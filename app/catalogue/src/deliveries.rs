@@ -150,8 +150,7 @@ impl Subscription {
     }
 
     fn record(&mut self, report: &Report, shards: u16) {
-        self.queued
-            .retain(|message| !report.dequeued.contains(&message.id));
+        self.queued.retain(|message| !report.dequeued.contains(&message.id));
         for attempt in &report.attempts {
             if attempt.message_id.len().max(attempt.kind.len()) <= NAME_BYTES_MAX {
                 attempt.clone().append_to(&mut self.log);

@@ -6,9 +6,7 @@ use ledger::{SectionNo, Timestamp};
 
 use super::blocks::NamedBlock;
 use super::imported::ImportedPlaces;
-use super::{
-    AreaDetails, Day, DocumentId, DoorPlan, DoorRules, InvoiceFacts, PhaseAccess, Question, Tax,
-};
+use super::{AreaDetails, Day, DocumentId, DoorPlan, DoorRules, InvoiceFacts, PhaseAccess, Question, Tax};
 
 /// See [`EventDetails::over_at`].
 pub(crate) fn over_at(start: Option<Timestamp>, end: Option<Timestamp>) -> Option<Timestamp> {
@@ -164,10 +162,7 @@ pub struct ReturnDeadline {
 
 impl EventDetails {
     pub(crate) fn translation_bytes(&self) -> usize {
-        self.translations
-            .iter()
-            .map(super::TranslatedText::bytes)
-            .sum()
+        self.translations.iter().map(super::TranslatedText::bytes).sum()
     }
 
     /// Whether the ticket types of `before` keep their numbers and meaning, and the ordinary one stays on sale.
@@ -285,11 +280,7 @@ impl EventDetails {
     }
 
     /// The deadlines that allow returns for an order with these times of purchase. `None` is a period without an end.
-    pub fn return_deadlines(
-        &self,
-        bought_at: &[Timestamp],
-        now: Timestamp,
-    ) -> impl Iterator<Item = Option<Timestamp>> {
+    pub fn return_deadlines(&self, bought_at: &[Timestamp], now: Timestamp) -> impl Iterator<Item = Option<Timestamp>> {
         let at = |time: &Timestamp| self.earlier_deadlines.iter().find(|it| it.until > *time);
         let earlier = bought_at.iter().filter_map(at).copied();
         earlier

@@ -61,8 +61,7 @@ impl Catalogue {
         let of_events = self.events().flat_map(|event| event.details.documents());
         let used = of_events.chain(self.houses.values().filter_map(|house| house.logo));
         let unarchived = &self.documents.unarchived;
-        let also_archived: BTreeSet<DocumentId> =
-            used.filter(|used| !unarchived.contains(used)).collect();
+        let also_archived: BTreeSet<DocumentId> = used.filter(|used| !unarchived.contains(used)).collect();
         unarchived.iter().copied().chain(also_archived)
     }
 
@@ -75,11 +74,7 @@ impl Catalogue {
         };
         let of_events = self.events().filter_map(|event| event.details.chart);
         let logos = self.houses.values().filter_map(|house| house.logo);
-        unarchived
-            .filter(is_resident)
-            .chain(of_events)
-            .chain(logos)
-            .collect()
+        unarchived.filter(is_resident).chain(of_events).chain(logos).collect()
     }
 
     /// The sums of all counted documents, and those of each owner.
@@ -98,29 +93,18 @@ impl Catalogue {
     }
 
     /// Whether a new document of `size` bytes fits.
-    pub(super) fn has_room_for(
-        &self,
-        owner: Option<u128>,
-        size: usize,
-        is_in_memory: bool,
-    ) -> bool {
+    pub(super) fn has_room_for(&self, owner: Option<u128>, size: usize, is_in_memory: bool) -> bool {
         let (total, by_house) = self.document_sums();
         let own = owner.and_then(|owner| by_house.get(&owner).copied());
         let (own, capacity) = (own.unwrap_or_default(), &self.capacity);
-        let fits =
-            |own: u64, total: u64, max: u64| own + size as u64 <= house_bytes_max(max, total - own);
+        let fits = |own: u64, total: u64, max: u64| own + size as u64 <= house_bytes_max(max, total - own);
         let count = Usage {
             own: own.count as usize + 1,
             total: total.count as usize + 1,
         };
         count.total <= capacity.documents
             && self.allows(count, capacity.documents)
-            && (!is_in_memory
-                || fits(
-                    own.memory_bytes,
-                    total.memory_bytes,
-                    capacity.document_bytes as u64,
-                ))
+            && (!is_in_memory || fits(own.memory_bytes, total.memory_bytes, capacity.document_bytes as u64))
             && fits(own.bytes, total.bytes, self.document_bytes_max())
     }
 
@@ -136,10 +120,7 @@ impl Catalogue {
     pub fn document_usage(&self) -> DocumentUsage {
         let (total, by_house) = self.document_sums();
         let cap = |amount: fn(&Sums) -> u64, max: u64, house_max: &dyn Fn(u64, u64) -> u64| {
-            let (used, house_used) = (
-                amount(&total),
-                by_house.values().map(amount).max().unwrap_or(0),
-            );
+            let (used, house_used) = (amount(&total), by_house.values().map(amount).max().unwrap_or(0));
             let house_max = house_max(max, used - house_used);
             DocumentCap {
                 used,
@@ -157,16 +138,8 @@ impl Catalogue {
             }
         };
         DocumentUsage {
-            count: cap(
-                |sums| sums.count,
-                self.capacity.documents as u64,
-                &house_count_max,
-            ),
-            bytes: cap(
-                |sums| sums.bytes,
-                self.document_bytes_max(),
-                &house_bytes_max,
-            ),
+            count: cap(|sums| sums.count, self.capacity.documents as u64, &house_count_max),
+            bytes: cap(|sums| sums.bytes, self.document_bytes_max(), &house_bytes_max),
             memory_bytes: cap(
                 |sums| sums.memory_bytes,
                 self.capacity.document_bytes as u64,

@@ -44,11 +44,8 @@ pub struct DocumentFile {
 
 impl DocumentFile {
     fn check(&self) -> Result<(), CatalogueRejection> {
-        let is_valid = (1..=DOCUMENT_BYTES_MAX).contains(&(self.size as usize))
-            && self.name.len() <= NAME_BYTES_MAX;
-        is_valid
-            .then_some(())
-            .ok_or(CatalogueRejection::DocumentInvalid)
+        let is_valid = (1..=DOCUMENT_BYTES_MAX).contains(&(self.size as usize)) && self.name.len() <= NAME_BYTES_MAX;
+        is_valid.then_some(()).ok_or(CatalogueRejection::DocumentInvalid)
     }
 }
 
@@ -62,8 +59,8 @@ impl Catalogue {
     ) -> Result<(), CatalogueRejection> {
         file.check()?;
         let is_in_memory = file.format.is_resident();
-        let fits = self.documents.contains(document)
-            || self.has_room_for(Some(owner), file.size as usize, is_in_memory);
+        let fits =
+            self.documents.contains(document) || self.has_room_for(Some(owner), file.size as usize, is_in_memory);
         fits.then_some(()).ok_or(CatalogueRejection::DocumentsMax)
     }
 
@@ -77,18 +74,13 @@ impl Catalogue {
         if self.documents.contains(document) {
             self.documents.add_owner(document, Some(owner));
         } else {
-            self.documents
-                .add_file(document, file.clone(), BTreeSet::from([owner]));
+            self.documents.add_file(document, file.clone(), BTreeSet::from([owner]));
         }
         self.documents.drop_uploads();
         stored(file.size as usize)
     }
 
-    pub(super) fn move_document(
-        &mut self,
-        document: DocumentId,
-        file: &DocumentFile,
-    ) -> CatalogueOutcome {
+    pub(super) fn move_document(&mut self, document: DocumentId, file: &DocumentFile) -> CatalogueOutcome {
         file.check()?;
         let size = self.documents.size(document);
         if size.ok_or(CatalogueRejection::DocumentUnknown)? != file.size as usize {

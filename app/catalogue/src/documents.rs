@@ -54,18 +54,16 @@ impl Piece {
     /// The pieces of a document, in order.
     pub fn all(document: &Bytes, owner: Option<u128>) -> impl Iterator<Item = Self> + '_ {
         let id = DocumentId::of(document);
-        (0..document.len())
-            .step_by(PIECE_BYTES_MAX)
-            .map(move |offset| {
-                let end = document.len().min(offset + PIECE_BYTES_MAX);
-                Self {
-                    document: id,
-                    size: document.len() as u32,
-                    offset: offset as u32,
-                    bytes: document.slice(offset..end),
-                    owner,
-                }
-            })
+        (0..document.len()).step_by(PIECE_BYTES_MAX).map(move |offset| {
+            let end = document.len().min(offset + PIECE_BYTES_MAX);
+            Self {
+                document: id,
+                size: document.len() as u32,
+                offset: offset as u32,
+                bytes: document.slice(offset..end),
+                owner,
+            }
+        })
     }
 }
 
@@ -151,19 +149,14 @@ impl Documents {
     fn completes_with_wrong_hash(&self, piece: &Piece) -> bool {
         let upload = self.upload_of(piece).and_then(|at| self.uploads.get(at));
         let received = upload.map_or(&[][..], |upload| &upload.received[..]);
-        let completes = piece.offset as usize == received.len()
-            && received.len() + piece.bytes.len() == piece.size as usize;
+        let completes =
+            piece.offset as usize == received.len() && received.len() + piece.bytes.len() == piece.size as usize;
         completes && DocumentId::of(&[received, &piece.bytes[..]].concat()) != piece.document
     }
 
     /// The position of the oldest upload of the house that has the most.
     fn oldest_of_busiest_house(&self) -> usize {
-        let count = |owner| {
-            self.uploads
-                .iter()
-                .filter(|upload| upload.owner == owner)
-                .count()
-        };
+        let count = |owner| self.uploads.iter().filter(|upload| upload.owner == owner).count();
         let uploads = self.uploads.iter().enumerate();
         let oldest = uploads.min_by_key(|(_, upload)| Reverse(count(upload.owner)));
         oldest.map_or(0, |(at, _)| at)
@@ -186,12 +179,7 @@ impl Documents {
     }
 
     /// Adds a document that is a file. `owners` is empty if they are not known.
-    pub(super) fn add_file(
-        &mut self,
-        document: DocumentId,
-        file: DocumentFile,
-        owners: BTreeSet<u128>,
-    ) {
+    pub(super) fn add_file(&mut self, document: DocumentId, file: DocumentFile, owners: BTreeSet<u128>) {
         self.files.insert(document, file);
         self.unarchived.insert(document);
         if !owners.is_empty() {
@@ -244,8 +232,7 @@ impl Documents {
         if DocumentId::of(&document) != id {
             return Err(CatalogueRejection::DocumentInvalid);
         }
-        self.owners
-            .extend(owner.map(|owner| (id, BTreeSet::from([owner]))));
+        self.owners.extend(owner.map(|owner| (id, BTreeSet::from([owner]))));
         self.complete.insert(id, document.into());
         self.unarchived.insert(id);
         stored(size)
@@ -307,11 +294,7 @@ impl Catalogue {
     }
 
     /// Houses that use the document become its owners, so that it counts towards their shares and they can delete it.
-    pub(super) fn release_document(
-        &mut self,
-        document: DocumentId,
-        house: HouseId,
-    ) -> CatalogueOutcome {
+    pub(super) fn release_document(&mut self, document: DocumentId, house: HouseId) -> CatalogueOutcome {
         let users = self.users_of(document);
         match self.documents.owners.get_mut(&document) {
             None => self.delete_document(document),
@@ -331,8 +314,6 @@ impl Catalogue {
 
     /// Whether all documents exist that an event refers to.
     pub(super) fn has_documents(&self, details: &super::EventDetails) -> bool {
-        details
-            .documents()
-            .all(|document| self.documents.contains(document))
+        details.documents().all(|document| self.documents.contains(document))
     }
 }

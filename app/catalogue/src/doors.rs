@@ -34,15 +34,9 @@ pub enum DoorRefusal {
     /// `doors` serve the seat; those that are open now, if there are any. Doors without rules are not named.
     WrongDoor { doors: Vec<String> },
     /// `doors` serve the seat and are open now.
-    TooEarly {
-        opens_at: Timestamp,
-        doors: Vec<String>,
-    },
+    TooEarly { opens_at: Timestamp, doors: Vec<String> },
     /// `doors` serve the seat and are open now.
-    TooLate {
-        closed_at: Timestamp,
-        doors: Vec<String>,
-    },
+    TooLate { closed_at: Timestamp, doors: Vec<String> },
 }
 
 impl DoorPlan<'_> {
@@ -51,8 +45,7 @@ impl DoorPlan<'_> {
     pub fn refusal(&self, door: &str, parts: &[String], now: Timestamp) -> Option<DoorRefusal> {
         let opens_at = |rules: &DoorRules| rules.from.or(self.opens_at);
         let is_open = |rules: &&DoorRules| {
-            opens_at(rules).is_none_or(|opens_at| opens_at <= now)
-                && rules.until.is_none_or(|until| now < until)
+            opens_at(rules).is_none_or(|opens_at| opens_at <= now) && rules.until.is_none_or(|until| now < until)
         };
         let serves = |rules: &&DoorRules| {
             let mut sections = rules.sections.iter();

@@ -73,8 +73,7 @@ impl Catalogue {
         let bytes: usize = self.drafts.values().map(|known| known.body.len()).sum();
         let of_organizer = self.drafts.values();
         let of_organizer = of_organizer.filter(|known| known.organizer == draft.organizer);
-        let is_one_more =
-            known.is_none() && of_organizer.clone().count() >= self.capacity.drafts_per_house;
+        let is_one_more = known.is_none() && of_organizer.clone().count() >= self.capacity.drafts_per_house;
         let own: usize = of_organizer.map(|known| known.body.len()).sum();
         let usage = Usage {
             own: own - replaced + draft.body.len(),

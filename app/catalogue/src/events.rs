@@ -5,16 +5,12 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use ledger::events::{EventPlan, EventRules, Layout, Sale, SectionPlan};
-use ledger::limits::{
-    SEATS_PER_CLUSTER_MAX, SEATS_PER_EVENT_MAX, SEATS_PER_ORGANIZER_MAX, SECTIONS_PER_EVENT_MAX,
-};
+use ledger::limits::{SEATS_PER_CLUSTER_MAX, SEATS_PER_EVENT_MAX, SEATS_PER_ORGANIZER_MAX, SECTIONS_PER_EVENT_MAX};
 use ledger::{EventId, ShardId};
 use people::shares::Usage;
 
 use super::Catalogue;
-use super::commands::{
-    CatalogueAcceptance, CatalogueOutcome, CatalogueRejection, ChangeDetails, CorrectEvent,
-};
+use super::commands::{CatalogueAcceptance, CatalogueOutcome, CatalogueRejection, ChangeDetails, CorrectEvent};
 use super::records::EventRecord;
 use crate::{EventDetails, ProductionId, version};
 use cluster::route::Router;
@@ -53,8 +49,7 @@ impl Catalogue {
             self.check_share(record)?;
         }
         self.check_translations(record.organizer, record.details.translation_bytes())?;
-        self.events
-            .insert(record.plan.event, Arc::new(record.clone()));
+        self.events.insert(record.plan.event, Arc::new(record.clone()));
         Ok(CatalogueAcceptance::EventSaved {
             version: record.plan.version,
         })
@@ -68,19 +63,13 @@ impl Catalogue {
             other.production() == production
                 && other.plan.event != event
                 && other.plan.rules.sale != Sale::Cancelled
-                && (other.details.starts_at, other.details.chart)
-                    == (details.starts_at, details.chart)
+                && (other.details.starts_at, other.details.chart) == (details.starts_at, details.chart)
                 && other.venue == venue
         };
         details.starts_at.is_some() && self.events.values().any(is_same)
     }
 
-    fn check_date(
-        &self,
-        event: EventId,
-        venue: &str,
-        details: &EventDetails,
-    ) -> Result<(), CatalogueRejection> {
+    fn check_date(&self, event: EventId, venue: &str, details: &EventDetails) -> Result<(), CatalogueRejection> {
         if self.version() >= version::DATES_UNIQUE && self.has_same_date(event, venue, details) {
             Err(CatalogueRejection::DateExists)
         } else {
@@ -123,20 +112,15 @@ impl Catalogue {
     fn check_share(&self, record: &EventRecord) -> Result<(), CatalogueRejection> {
         let usage = |amount: fn(&EventRecord) -> usize| {
             let all = self.events.values().map(Arc::as_ref).chain([record]);
-            let own = all
-                .clone()
-                .filter(|event| event.organizer == record.organizer);
+            let own = all.clone().filter(|event| event.organizer == record.organizer);
             Usage {
                 own: own.map(amount).sum(),
                 total: all.map(amount).sum(),
             }
         };
         let (events, sections) = (usage(|_| 1), usage(|event| event.plan.sections.len()));
-        let is_allowed = self.allows(events, self.capacity.events)
-            && self.allows(sections, self.capacity.sections);
-        is_allowed
-            .then_some(())
-            .ok_or(CatalogueRejection::HouseShareMax)
+        let is_allowed = self.allows(events, self.capacity.events) && self.allows(sections, self.capacity.sections);
+        is_allowed.then_some(()).ok_or(CatalogueRejection::HouseShareMax)
     }
 
     /// Checks that a house can add this many bytes to the translations of its events.
@@ -177,10 +161,7 @@ impl Catalogue {
             return Err(CatalogueRejection::EventOnSale);
         }
         let house = record.organizer;
-        let deleted = self
-            .deleted_by_house
-            .get(&house)
-            .map_or(1, |count| count + 1);
+        let deleted = self.deleted_by_house.get(&house).map_or(1, |count| count + 1);
         let usage = Usage {
             own: deleted as usize,
             total: self.deleted.len() + 1,
@@ -199,8 +180,7 @@ impl Catalogue {
 
     /// Removes an event that is deleted or archived.
     pub(super) fn remove_event(&mut self, event: EventId) -> Option<Arc<EventRecord>> {
-        self.installed
-            .retain(|(installed, _), _| *installed != event);
+        self.installed.retain(|(installed, _), _| *installed != event);
         self.archive.restored.remove(&event);
         self.expectations.remove(&event);
         self.repairs.paused.remove(&event);
@@ -211,17 +191,9 @@ impl Catalogue {
         Some(record)
     }
 
-    pub(super) fn change_rules(
-        &mut self,
-        event: EventId,
-        expected: u64,
-        rules: &EventRules,
-    ) -> CatalogueOutcome {
+    pub(super) fn change_rules(&mut self, event: EventId, expected: u64, rules: &EventRules) -> CatalogueOutcome {
         let cluster_version = self.version();
-        let record = self
-            .events
-            .get_mut(&event)
-            .ok_or(CatalogueRejection::EventUnknown)?;
+        let record = self.events.get_mut(&event).ok_or(CatalogueRejection::EventUnknown)?;
         let version = record.plan.version;
         if follows(version, expected) && record.plan.rules == *rules {
             return Ok(CatalogueAcceptance::EventSaved { version });
@@ -252,16 +224,11 @@ impl Catalogue {
     }
 
     /// `corrected` are the sections that the same command stores.
-    fn replace_details(
-        &mut self,
-        change: &ChangeDetails,
-        corrected: Option<&[SectionPlan]>,
-    ) -> CatalogueOutcome {
+    fn replace_details(&mut self, change: &ChangeDetails, corrected: Option<&[SectionPlan]>) -> CatalogueOutcome {
         let known = self.events.get(&change.event);
         let known = known.ok_or(CatalogueRejection::EventUnknown)?;
         let version = known.plan.version;
-        let is_present = (&known.name, &known.venue, &known.details)
-            == (&change.name, &change.venue, &change.details);
+        let is_present = (&known.name, &known.venue, &known.details) == (&change.name, &change.venue, &change.details);
         if follows(version, change.expected) && is_present {
             return Ok(CatalogueAcceptance::EventSaved { version });
         }
@@ -286,9 +253,7 @@ impl Catalogue {
             self.check_date(change.event, &change.venue, after)?;
         }
         self.check_slugs(change.event, &after.slugs)?;
-        let added = after
-            .translation_bytes()
-            .saturating_sub(before.translation_bytes());
+        let added = after.translation_bytes().saturating_sub(before.translation_bytes());
         self.check_translations(known.organizer, added)?;
         let version = next(version)?;
         let record = self.event_mut(change.event)?;
@@ -304,9 +269,7 @@ impl Catalogue {
 
     fn event_mut(&mut self, event: EventId) -> Result<&mut EventRecord, CatalogueRejection> {
         let record = self.events.get_mut(&event);
-        record
-            .map(Arc::make_mut)
-            .ok_or(CatalogueRejection::EventUnknown)
+        record.map(Arc::make_mut).ok_or(CatalogueRejection::EventUnknown)
     }
 
     pub(super) fn correct_event(&mut self, correction: &CorrectEvent) -> CatalogueOutcome {
@@ -331,22 +294,14 @@ impl Catalogue {
         };
         let is_repetition = follows(before.version, change.expected) && plan == *before;
         // Below this version, a correction with unchanged details overwrites a concurrent change and keeps its version number.
-        if !is_repetition
-            && before.version != change.expected
-            && self.version() >= version::CORRECTIONS_CONFLICT
-        {
+        if !is_repetition && before.version != change.expected && self.version() >= version::CORRECTIONS_CONFLICT {
             let version = before.version;
             return Err(CatalogueRejection::VersionConflict { version });
         }
-        if !is_repetition
-            && before.version == change.expected
-            && !plan.corrects(before, self.version())
-        {
+        if !is_repetition && before.version == change.expected && !plan.corrects(before, self.version()) {
             return Err(CatalogueRejection::EventInvalid);
         }
-        let names = change
-            .details
-            .section_names(&known.section_names, sections.len());
+        let names = change.details.section_names(&known.section_names, sections.len());
         let names = names.filter(|it| it.iter().collect::<BTreeSet<_>>().len() == it.len());
         if !is_repetition && sections.len() > before.sections.len() {
             self.check_added_sections(known, sections.len() - before.sections.len())?;
@@ -366,11 +321,7 @@ impl Catalogue {
         Ok(saved)
     }
 
-    fn check_added_sections(
-        &self,
-        record: &EventRecord,
-        added: usize,
-    ) -> Result<(), CatalogueRejection> {
+    fn check_added_sections(&self, record: &EventRecord, added: usize) -> Result<(), CatalogueRejection> {
         let mut usage = Usage {
             own: added,
             total: added,
@@ -390,12 +341,7 @@ impl Catalogue {
             .ok_or(CatalogueRejection::HouseShareMax)
     }
 
-    pub(super) fn record_installed(
-        &mut self,
-        event: EventId,
-        shard: ShardId,
-        version: u64,
-    ) -> CatalogueOutcome {
+    pub(super) fn record_installed(&mut self, event: EventId, shard: ShardId, version: u64) -> CatalogueOutcome {
         if !self.events.contains_key(&event) {
             return Err(CatalogueRejection::EventUnknown);
         }
@@ -411,9 +357,7 @@ fn follows(version: u64, expected: u64) -> bool {
 }
 
 fn next(version: u64) -> Result<u64, CatalogueRejection> {
-    version
-        .checked_add(1)
-        .ok_or(CatalogueRejection::EventInvalid)
+    version.checked_add(1).ok_or(CatalogueRejection::EventInvalid)
 }
 
 /// Takes over the rules that follow from what people read.
@@ -427,9 +371,7 @@ fn follow_details(record: &mut EventRecord) {
 pub(super) fn numbered_seats(record: &EventRecord) -> u64 {
     let sections = record.plan.sections.iter();
     let seated = sections.filter(|section| matches!(section.layout, Layout::Seated(_)));
-    seated
-        .map(|section| u64::from(section.layout.capacity()))
-        .sum()
+    seated.map(|section| u64::from(section.layout.capacity())).sum()
 }
 
 /// Whether `record` comes from the request that created `known`, by the rules before corrections. Rules are not compared, because

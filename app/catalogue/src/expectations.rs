@@ -20,11 +20,7 @@ impl Catalogue {
         self.expectations.get(&event).copied().unwrap_or_default()
     }
 
-    pub(crate) fn save_expectation(
-        &mut self,
-        event: EventId,
-        expectation: Expectation,
-    ) -> CatalogueOutcome {
+    pub(crate) fn save_expectation(&mut self, event: EventId, expectation: Expectation) -> CatalogueOutcome {
         self.event(event).ok_or(CatalogueRejection::EventUnknown)?;
         self.expectations.insert(event, expectation);
         Ok(CatalogueAcceptance::SettingsRecorded)

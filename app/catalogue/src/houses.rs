@@ -100,11 +100,7 @@ impl House {
             &self.contact,
         ];
         let in_emails = [&self.sender, &self.reply_to, &self.email_text];
-        self.logo.is_some()
-            || on_pages
-                .into_iter()
-                .chain(in_emails)
-                .any(|it| !it.is_empty())
+        self.logo.is_some() || on_pages.into_iter().chain(in_emails).any(|it| !it.is_empty())
     }
 
     pub(super) fn has_brand_fields(&self) -> bool {

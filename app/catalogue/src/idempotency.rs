@@ -80,9 +80,7 @@ impl IdempotencyKeys {
         }
         self.remove(Some(binding.slot()));
         for _ in 0..EXPIRED_PER_COMMAND_MAX {
-            let expired = self
-                .oldest()
-                .filter(|oldest| oldest.has_expired(binding.at));
+            let expired = self.oldest().filter(|oldest| oldest.has_expired(binding.at));
             self.remove(expired.map(KeyBinding::slot));
         }
         let own = self.counts.get(&binding.caller);

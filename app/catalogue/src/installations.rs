@@ -41,11 +41,7 @@ impl Catalogue {
                     self.version() < version::ROLES
                         || plan.rules.waiting_room_shard == shard
                         || plan.sections.iter().any(|section| section.shard == shard)
-                        || plan
-                            .rules
-                            .tour
-                            .iter()
-                            .any(|it| it.registrars.contains(&shard))
+                        || plan.rules.tour.iter().any(|it| it.registrars.contains(&shard))
                 }
             }
         };

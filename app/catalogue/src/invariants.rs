@@ -42,8 +42,7 @@ impl Catalogue {
             ),
             (
                 "the documents of every event exist",
-                self.events()
-                    .all(|event| self.has_documents(&event.details)),
+                self.events().all(|event| self.has_documents(&event.details)),
             ),
             (
                 "no event is both present and deleted",
@@ -51,8 +50,7 @@ impl Catalogue {
             ),
             (
                 "only present events are recorded as installed",
-                self.installed()
-                    .all(|(event, ..)| self.event(event).is_some()),
+                self.installed().all(|(event, ..)| self.event(event).is_some()),
             ),
             (
                 "only present events have an expected crowd",
@@ -60,8 +58,7 @@ impl Catalogue {
             ),
             (
                 "only present events and tours have recipients of their settlement",
-                (self.settlement_mails())
-                    .all(|(scope, all)| self.is_live_scope(scope) && !all.is_empty()),
+                (self.settlement_mails()).all(|(scope, all)| self.is_live_scope(scope) && !all.is_empty()),
             ),
             (
                 "only present events are watched for resellers",
@@ -99,9 +96,7 @@ impl Catalogue {
         [
             (
                 "the id of every document is its hash",
-                documents
-                    .iter()
-                    .all(|(id, bytes)| DocumentId::of(bytes) == id),
+                documents.iter().all(|(id, bytes)| DocumentId::of(bytes) == id),
             ),
             (
                 "only stored documents have owners",
@@ -167,8 +162,7 @@ impl Catalogue {
             (
                 "subscriptions are within the capacity, and within the limit of their house",
                 all().count() <= self.capacity.subscriptions
-                    && all()
-                        .all(|one| self.subscriptions_of(one.house) <= SUBSCRIPTIONS_PER_HOUSE_MAX),
+                    && all().all(|one| self.subscriptions_of(one.house) <= SUBSCRIPTIONS_PER_HOUSE_MAX),
             ),
             (
                 "the settings, secrets, queue and log of every subscription are within their limits",
@@ -189,11 +183,7 @@ impl Catalogue {
         [
             (
                 "nodes are within the limit, and none was removed",
-                registry.nodes.len() <= NODES_MAX
-                    && registry
-                        .nodes
-                        .keys()
-                        .all(|node| !registry.removed.contains(node)),
+                registry.nodes.len() <= NODES_MAX && registry.nodes.keys().all(|node| !registry.removed.contains(node)),
             ),
             (
                 "every voter is a registered node",
@@ -205,8 +195,7 @@ impl Catalogue {
             ),
             (
                 "only shard nodes retire, from shards in which they are no desired voters",
-                (placement.retiring.iter())
-                    .all(|(group, node)| !registry.belongs_to(*node, *group)),
+                (placement.retiring.iter()).all(|(group, node)| !registry.belongs_to(*node, *group)),
             ),
             (
                 "the placement has the usable shards, and behind them those that are being added",

@@ -32,10 +32,7 @@ impl Catalogue {
         if !is_valid(record) {
             return Err(CatalogueRejection::KeyInvalid);
         }
-        if record
-            .event
-            .is_some_and(|event| self.event(event).is_none())
-        {
+        if record.event.is_some_and(|event| self.event(event).is_none()) {
             return Err(CatalogueRejection::EventUnknown);
         }
         // A revoked key may have leaked, so what it has set up does not return.

@@ -77,45 +77,34 @@ use ledger::{EventId, ShardId, Timestamp};
 use probes::planted;
 
 pub use self::areas::{AreaDetails, Day, Tier};
-pub use self::audit_log::{
-    AUDIT_RECORDS_MAX, AUDIT_TEXT_BYTES_MAX, Actor, AuditEntry, AuditLog, AuditRecord,
-};
+pub use self::audit_log::{AUDIT_RECORDS_MAX, AUDIT_TEXT_BYTES_MAX, Actor, AuditEntry, AuditLog, AuditRecord};
 pub use self::capacity::Capacity;
 pub use self::closings::{CLOSING_BYTES_MAX, CLOSINGS_PER_HOUSE_MAX, ClosedSum, Closing, Closings};
 pub use self::commands::{
-    CatalogueAcceptance, CatalogueCommand, CatalogueOutcome, CatalogueRejection, ChangeDetails,
-    CorrectEvent,
+    CatalogueAcceptance, CatalogueCommand, CatalogueOutcome, CatalogueRejection, ChangeDetails, CorrectEvent,
 };
 pub use self::details::{EventDetails, ProductionId, ReturnDeadline, RoomMessage, TicketType};
 pub use self::document_caps::{DocumentCap, DocumentUsage};
 pub use self::document_files::{DocumentFile, DocumentFormat};
 pub use self::documents::{DOCUMENT_BYTES_MAX, DocumentId, Documents, Piece};
 pub use self::doors::{DoorPlan, DoorRefusal, DoorRules};
-pub use self::drafts::{
-    DRAFT_BYTES_MAX, DRAFTS_BYTES_MAX, DRAFTS_PER_ORGANIZER_MAX, Draft, DraftId, Drafts,
-};
+pub use self::drafts::{DRAFT_BYTES_MAX, DRAFTS_BYTES_MAX, DRAFTS_PER_ORGANIZER_MAX, Draft, DraftId, Drafts};
 pub use self::earlier_facts::EarlierFacts;
 pub use self::expectations::Expectation;
-pub use self::houses::{
-    BankAccount, EarlierLogo, HOUSE_BYTES_MAX, HOUSES_BYTES_MAX, House, Houses,
-};
+pub use self::houses::{BankAccount, EarlierLogo, HOUSE_BYTES_MAX, HOUSES_BYTES_MAX, House, Houses};
 use self::idempotency::IdempotencyKeys;
 pub use self::idempotency::{KEY_BOUND_MS, KeyBinding};
 pub use self::inbox::{INBOX_ITEM_BYTES_MAX, InboxItem};
 pub use self::keys::{KEY_NAME_BYTES_MAX, KEYS_MAX};
 pub use self::lookup::Lookup;
-pub use self::node_settings::{
-    AccountMode, AccountSettings, SETTINGS_BYTES_MAX, SettingDigest, SettingsReport,
-};
+pub use self::node_settings::{AccountMode, AccountSettings, SETTINGS_BYTES_MAX, SettingDigest, SettingsReport};
 pub use self::owner::SETUP_ACTOR;
 pub use self::questions::{Question, QuestionKind};
 pub use self::records::{EventRecord, KeyId, KeyRecord, KeyRole};
 pub use self::resale_watch::ResaleWatch;
 pub use self::restores::Restore;
 pub use self::review::{ReviewRules, ReviewSign, ReviewWeight};
-pub use self::scanners::{
-    SCANNERS_MAX, SCANNERS_PER_HOUSE_MAX, SCANNERS_PER_HOUSE_MIN, SCANNERS_PER_MEMBER_MAX,
-};
+pub use self::scanners::{SCANNERS_MAX, SCANNERS_PER_HOUSE_MAX, SCANNERS_PER_HOUSE_MIN, SCANNERS_PER_MEMBER_MAX};
 use self::subscriptions::Subscriptions;
 pub use self::tax::{Fee, InvoiceFacts, InvoicedArea, Seller, Tax, TaxRate};
 pub use self::tours::{AccessFile, ListKind, MemberCheck, PhaseAccess};
@@ -165,8 +154,7 @@ pub struct Catalogue {
     pub(crate) expectations: BTreeMap<EventId, Expectation>,
     pub(crate) alarms: alarms::AlarmRecords,
     pub(crate) resale_watches: BTreeMap<EventId, ResaleWatch>,
-    pub(crate) settlement_mails:
-        BTreeMap<settlement_mails::SettlementScope, Vec<settlement_mails::Recipient>>,
+    pub(crate) settlement_mails: BTreeMap<settlement_mails::SettlementScope, Vec<settlement_mails::Recipient>>,
     pub(crate) keys: BTreeMap<KeyId, KeyRecord>,
     pub(crate) audit_log: AuditLog,
     /// See [`Self::owner`].
@@ -208,8 +196,7 @@ impl Catalogue {
                 at.max(self.audit_log.last_at())
             };
             self.keep_owner();
-            self.audit_log
-                .append(at, entry, self.capacity.audit_records);
+            self.audit_log.append(at, entry, self.capacity.audit_records);
         }
         outcome
     }
@@ -255,42 +242,22 @@ impl Catalogue {
             CatalogueCommand::Archive(command) => self.change_archive(command),
             CatalogueCommand::FixShards { shards } => self.fix_shards(*shards),
             CatalogueCommand::CreateEvent(record) => self.create_event(record),
-            CatalogueCommand::ChangeRules {
-                event,
-                expected,
-                rules,
-            } => self.change_rules(*event, *expected, rules),
+            CatalogueCommand::ChangeRules { event, expected, rules } => self.change_rules(*event, *expected, rules),
             CatalogueCommand::ChangeDetails(change) => self.change_details(change),
             CatalogueCommand::CorrectEvent(correction) => self.correct_event(correction),
             CatalogueCommand::StorePiece(piece) => self.store_piece(piece),
-            CatalogueCommand::RegisterDocument {
-                document,
-                file,
-                owner,
-            } => self.register_document(*document, file, *owner),
-            CatalogueCommand::MoveDocument { document, file } => {
-                self.move_document(*document, file)
+            CatalogueCommand::RegisterDocument { document, file, owner } => {
+                self.register_document(*document, file, *owner)
             }
+            CatalogueCommand::MoveDocument { document, file } => self.move_document(*document, file),
             CatalogueCommand::DeleteDocument { document } => self.delete_document(*document),
-            CatalogueCommand::ReleaseDocument { document, house } => {
-                self.release_document(*document, *house)
-            }
-            CatalogueCommand::BindIdempotencyKey(binding) => {
-                self.idempotency_keys.bind(binding, &self.capacity)
-            }
-            CatalogueCommand::ReleaseIdempotencyKey(binding) => {
-                self.idempotency_keys.release(binding)
-            }
+            CatalogueCommand::ReleaseDocument { document, house } => self.release_document(*document, *house),
+            CatalogueCommand::BindIdempotencyKey(binding) => self.idempotency_keys.bind(binding, &self.capacity),
+            CatalogueCommand::ReleaseIdempotencyKey(binding) => self.idempotency_keys.release(binding),
             CatalogueCommand::SaveDraft { draft, content } => self.save_draft(*draft, content),
-            CatalogueCommand::DeleteDraft { draft, revision } => {
-                self.delete_draft(*draft, *revision)
-            }
+            CatalogueCommand::DeleteDraft { draft, revision } => self.delete_draft(*draft, *revision),
             CatalogueCommand::SaveHouse { house, content } => self.save_house(*house, content),
-            CatalogueCommand::CloseTill {
-                house,
-                after,
-                closing,
-            } => self.close_till(*house, *after, closing),
+            CatalogueCommand::CloseTill { house, after, closing } => self.close_till(*house, *after, closing),
             CatalogueCommand::CreateSubscription(new) => self.create_subscription(new),
             CatalogueCommand::ChangeSubscription {
                 subscription,
@@ -311,38 +278,22 @@ impl Catalogue {
                 request,
                 position,
             } => self.replay_feed(*subscription, *request, position),
-            CatalogueCommand::QueueMessage {
-                subscription,
-                message,
-            } => self.queue_message(*subscription, *message),
+            CatalogueCommand::QueueMessage { subscription, message } => self.queue_message(*subscription, *message),
             CatalogueCommand::RecordDeliveries { reports } => self.record_deliveries(reports),
-            CatalogueCommand::RecordWebhookReported {
-                subscription,
-                revision,
-            } => self.record_reported(*subscription, *revision),
+            CatalogueCommand::RecordWebhookReported { subscription, revision } => {
+                self.record_reported(*subscription, *revision)
+            }
             CatalogueCommand::StoreInboxItem(item) => self.store_inbox_item(item),
             CatalogueCommand::RemoveInboxItem { account, id } => {
                 self.inbox.remove(account, *id);
                 Ok(CatalogueAcceptance::InboxUpdated)
             }
-            CatalogueCommand::ReportSettings { node, report } => {
-                self.report_settings(*node, report)
-            }
-            CatalogueCommand::RecordAccountPayment { account } => {
-                self.record_account_payment(account)
-            }
-            CatalogueCommand::ReportAlarms { node, alarms, at } => {
-                self.report_alarms(*node, alarms, *at)
-            }
-            CatalogueCommand::SaveExpectation { event, expectation } => {
-                self.save_expectation(*event, *expectation)
-            }
-            CatalogueCommand::RecordAlarmsMailed { kinds, at } => {
-                self.record_alarms_mailed(kinds, *at)
-            }
-            CatalogueCommand::RecordResaleWatch { event, watch } => {
-                self.record_resale_watch(*event, *watch)
-            }
+            CatalogueCommand::ReportSettings { node, report } => self.report_settings(*node, report),
+            CatalogueCommand::RecordAccountPayment { account } => self.record_account_payment(account),
+            CatalogueCommand::ReportAlarms { node, alarms, at } => self.report_alarms(*node, alarms, *at),
+            CatalogueCommand::SaveExpectation { event, expectation } => self.save_expectation(*event, *expectation),
+            CatalogueCommand::RecordAlarmsMailed { kinds, at } => self.record_alarms_mailed(kinds, *at),
+            CatalogueCommand::RecordResaleWatch { event, watch } => self.record_resale_watch(*event, *watch),
             CatalogueCommand::SetSettlementRecipients {
                 scope,
                 replaces,
@@ -354,14 +305,10 @@ impl Catalogue {
                 morning,
                 is_last,
             } => self.record_settlement_mailed(*scope, *person, *morning, *is_last),
-            CatalogueCommand::RecordInstalled {
-                event,
-                shard,
-                version,
-            } => self.record_installed(*event, *shard, *version),
-            CatalogueCommand::DeleteEvent { event, expected } => {
-                self.delete_event(*event, *expected)
+            CatalogueCommand::RecordInstalled { event, shard, version } => {
+                self.record_installed(*event, *shard, *version)
             }
+            CatalogueCommand::DeleteEvent { event, expected } => self.delete_event(*event, *expected),
             CatalogueCommand::AddNode {
                 node,
                 record,
@@ -390,14 +337,10 @@ impl Catalogue {
                 groups,
             } => self.add_shards(*expected, *replication, groups),
             CatalogueCommand::FinishNewShards { shards } => self.finish_new_shards(*shards),
-            CatalogueCommand::ReleaseReplica {
-                expected,
-                group,
-                node,
-            } => self.release_replica(*expected, *group, *node),
-            CatalogueCommand::SetOriginCluster { origin_cluster_id } => {
-                self.set_origin_cluster(*origin_cluster_id)
+            CatalogueCommand::ReleaseReplica { expected, group, node } => {
+                self.release_replica(*expected, *group, *node)
             }
+            CatalogueCommand::SetOriginCluster { origin_cluster_id } => self.set_origin_cluster(*origin_cluster_id),
             CatalogueCommand::RecordRestore(restore) => self.record_restore(restore),
             CatalogueCommand::HoldReturns { are_held } => {
                 self.holds_returns = *are_held;
@@ -521,8 +464,7 @@ impl Catalogue {
             self.keep_events_in_all_shards();
         }
         let has_events = !self.events.is_empty() || self.archive.events().next().is_some();
-        if has_events && self.version() < version::SHARED_SETTINGS && version::SHARED_SETTINGS <= to
-        {
+        if has_events && self.version() < version::SHARED_SETTINGS && version::SHARED_SETTINGS <= to {
             Arc::make_mut(&mut self.payment_accounts).has_earlier_payments = true;
         }
         self.version = self.version().max(to);
@@ -532,9 +474,7 @@ impl Catalogue {
 
     fn fix_shards(&mut self, shards: u16) -> CatalogueOutcome {
         if self.shards != 0 && self.shards != shards {
-            return Err(CatalogueRejection::ShardsAreFixed {
-                shards: self.shards,
-            });
+            return Err(CatalogueRejection::ShardsAreFixed { shards: self.shards });
         }
         Router::new(shards).ok_or(CatalogueRejection::NoShards)?;
         self.archive.is_default |= self.shards == 0 && self.version() >= version::ARCHIVE;

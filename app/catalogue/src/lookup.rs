@@ -20,15 +20,8 @@ pub enum Lookup {
 impl Lookup {
     pub fn answer(self, ledger: &Ledger) -> Option<u64> {
         match self {
-            Self::Home { event, buyer } => Some(
-                ledger
-                    .home_in_tour(event, Claimant::Person(buyer))?
-                    .0
-                    .into(),
-            ),
-            Self::RosterIndex { event, buyer } => {
-                Some(ledger.waiting_room(event)?.entry_of(buyer)?.to_number())
-            }
+            Self::Home { event, buyer } => Some(ledger.home_in_tour(event, Claimant::Person(buyer))?.0.into()),
+            Self::RosterIndex { event, buyer } => Some(ledger.waiting_room(event)?.entry_of(buyer)?.to_number()),
             Self::TurnEnd { event, buyer } => Some(ledger.turn_end(event, buyer)?.0),
             Self::OpenOrder { order, buyer } => {
                 let order = ledger

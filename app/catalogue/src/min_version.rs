@@ -9,18 +9,14 @@ use people::newest_version;
 
 use crate::archive_command::ArchiveCommand;
 use crate::subscriptions::Settings;
-use crate::{
-    CatalogueCommand, ChangeDetails, CorrectEvent, DocumentFormat, EventDetails, House, version,
-};
+use crate::{CatalogueCommand, ChangeDetails, CorrectEvent, DocumentFormat, EventDetails, House, version};
 
 impl CatalogueCommand {
     /// The lowest cluster version at which every node can decode this command.
     pub fn min_version(&self) -> u16 {
         match self {
             Self::RaiseVersion { to } => *to,
-            Self::CreateEvent(record) => {
-                record.details.min_version().max(plan_version(&record.plan))
-            }
+            Self::CreateEvent(record) => record.details.min_version().max(plan_version(&record.plan)),
             Self::ChangeDetails(change) => change.min_version(),
             Self::CorrectEvent(correction) => correction.min_version(),
             Self::ChangeRules { rules, .. } => changed_rules_version(rules),
@@ -28,8 +24,10 @@ impl CatalogueCommand {
             Self::CreateSubscription(new) => new.settings.min_version(),
             Self::ChangeSubscription { settings, .. } => settings.min_version(),
             Self::Archive(command) => {
-                let has_overview = matches!(command, ArchiveCommand::Record { contents, .. } if contents.overview.is_some());
-                let has_test_orders = matches!(command, ArchiveCommand::Record { contents, .. } if contents.has_test_orders);
+                let has_overview =
+                    matches!(command, ArchiveCommand::Record { contents, .. } if contents.overview.is_some());
+                let has_test_orders =
+                    matches!(command, ArchiveCommand::Record { contents, .. } if contents.has_test_orders);
                 newest_version(
                     version::ARCHIVE,
                     [
@@ -42,10 +40,9 @@ impl CatalogueCommand {
                 let is_access_list = file.format == DocumentFormat::AccessList;
                 newest_version(version::DOCUMENT_FILES, [(is_access_list, version::TOURS)])
             }
-            Self::AddNode { record, .. } => newest_version(
-                version::OLDEST,
-                [(record.role == NodeRole::Shard, version::ROLES)],
-            ),
+            Self::AddNode { record, .. } => {
+                newest_version(version::OLDEST, [(record.role == NodeRole::Shard, version::ROLES)])
+            }
             Self::CreateKey { record, .. } => newest_version(
                 version::AUDIT_LOG,
                 [
@@ -58,29 +55,20 @@ impl CatalogueCommand {
             Self::StoreInboxItem(_) | Self::RemoveInboxItem { .. } => version::PAYMENT_INBOX,
             Self::ReportSettings { report, .. } => {
                 let has_mode = report.accounts.iter().any(|it| it.mode.is_stated());
-                newest_version(
-                    version::SHARED_SETTINGS,
-                    [(has_mode, version::TEST_PAYMENTS)],
-                )
+                newest_version(version::SHARED_SETTINGS, [(has_mode, version::TEST_PAYMENTS)])
             }
             Self::RecordAccountPayment { .. } => version::SHARED_SETTINGS,
             Self::SaveExpectation { .. } => version::EXPECTATIONS,
             Self::ReportAlarms { .. } | Self::RecordAlarmsMailed { .. } => version::ALARMS,
             Self::RecordResaleWatch { .. } => version::RESALE_WATCH,
-            Self::SetSettlementRecipients { .. } | Self::RecordSettlementMailed { .. } => {
-                version::SETTLEMENT_MAILS
-            }
+            Self::SetSettlementRecipients { .. } | Self::RecordSettlementMailed { .. } => version::SETTLEMENT_MAILS,
             Self::ClaimNode { .. } | Self::SetNodeAddress { .. } => version::NODES_REPLACED,
-            Self::AddShards { .. } | Self::FinishNewShards { .. } | Self::ReleaseReplica { .. } => {
-                version::ROLES
-            }
+            Self::AddShards { .. } | Self::FinishNewShards { .. } | Self::ReleaseReplica { .. } => version::ROLES,
             Self::RecordScannerContact { .. } => version::SCANNERS,
             Self::RevokeKey { .. } | Self::AddAuditEntry => version::AUDIT_LOG,
             Self::RecordRestore(_) | Self::EndReconciliation => version::RESTORES,
             Self::HoldReturns { .. } => version::RETURNS_HELD,
-            Self::BeginRepair { .. } | Self::RecordFindings { .. } | Self::EndRepair => {
-                version::REPAIRS
-            }
+            Self::BeginRepair { .. } | Self::RecordFindings { .. } | Self::EndRepair => version::REPAIRS,
             Self::DeleteSubscription { .. }
             | Self::RotateSecret { .. }
             | Self::ReplayFeed { .. }
@@ -89,9 +77,7 @@ impl CatalogueCommand {
             Self::RecordWebhookReported { .. } => version::WEBHOOKS_REPORTED,
             Self::MoveDocument { .. } => version::DOCUMENT_FILES,
             Self::ReleaseDocument { .. } => version::DOCUMENTS_SHARED,
-            Self::BindIdempotencyKey(_) | Self::ReleaseIdempotencyKey(_) => {
-                version::IDEMPOTENCY_KEYS
-            }
+            Self::BindIdempotencyKey(_) | Self::ReleaseIdempotencyKey(_) => version::IDEMPOTENCY_KEYS,
             Self::DeleteEvent { .. } => version::EVENTS_DELETED,
             Self::SaveDraft { .. } | Self::DeleteDraft { .. } => version::DRAFTS,
             Self::CloseTill { .. } => version::TILLS_CLOSED,
@@ -109,11 +95,7 @@ impl ChangeDetails {
             || details.previous_doors_at.is_some()
             || !details.previous_name.is_empty()
             || !details.previous_place.is_empty();
-        newest_version(
-            version::EVENT_DETAILS,
-            [(has_previous, version::PREVIOUS_DETAILS)],
-        )
-        .max(details.min_version())
+        newest_version(version::EVENT_DETAILS, [(has_previous, version::PREVIOUS_DETAILS)]).max(details.min_version())
     }
 }
 
@@ -132,9 +114,8 @@ impl EventDetails {
         let has_tax = self.tax.is_some() || !self.invoiced_before.is_empty();
         let has_door_rules = self.re_entry || !self.doors.is_empty();
         let has_exclusive_doors = self.exclusive_doors().next().is_some();
-        let has_returns_end = self.returns_end_at.is_some()
-            || self.returns_end_with_doors
-            || !self.earlier_deadlines.is_empty();
+        let has_returns_end =
+            self.returns_end_at.is_some() || self.returns_end_with_doors || !self.earlier_deadlines.is_empty();
         let fields = [
             (*self != Self::default(), version::EVENT_DETAILS),
             (has_end, version::EVENTS_END),
@@ -203,10 +184,7 @@ fn plan_version(plan: &EventPlan) -> u16 {
         Layout::Seated(grid) => (grid.best_row, grid.behind) != (0, 0),
         Layout::Standing { .. } => false,
     });
-    let fields = [
-        (has_best_rows, version::BEST_ROWS),
-        (plan.has_areas(), version::AREAS),
-    ];
+    let fields = [(has_best_rows, version::BEST_ROWS), (plan.has_areas(), version::AREAS)];
     newest_version(rules_version(&plan.rules), fields)
 }
 
@@ -214,10 +192,7 @@ fn plan_version(plan: &EventPlan) -> u16 {
 fn rules_version(rules: &EventRules) -> u16 {
     let fields = [
         (rules.tour.is_some(), version::TOURS),
-        (
-            rules.bank_transfer.is_some(),
-            ledger::version::BANK_TRANSFERS,
-        ),
+        (rules.bank_transfer.is_some(), ledger::version::BANK_TRANSFERS),
     ];
     newest_version(version::OLDEST, fields)
 }

@@ -122,11 +122,7 @@ impl Catalogue {
         staying.map(|(node, _)| (node, self.node_settings.get(&node).map(|it| &**it)))
     }
 
-    pub(crate) fn report_settings(
-        &mut self,
-        node: u64,
-        report: &SettingsReport,
-    ) -> CatalogueOutcome {
+    pub(crate) fn report_settings(&mut self, node: u64, report: &SettingsReport) -> CatalogueOutcome {
         if self.registry.node(node).is_none() {
             return Err(CatalogueRejection::NodeUnknown);
         }
@@ -145,8 +141,7 @@ impl Catalogue {
     /// Drops the reports of removed nodes, and adopts the payment accounts on which all others agree.
     pub(crate) fn follow_settings(&mut self) {
         let registry = &self.registry;
-        self.node_settings
-            .retain(|node, _| registry.node(*node).is_some());
+        self.node_settings.retain(|node, _| registry.node(*node).is_some());
         // Before the first placement, a founder may sell without being registered.
         if self.registry.placement().version == 0 {
             return;

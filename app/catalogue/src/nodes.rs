@@ -2,22 +2,14 @@
 //! tells the operator what to do instead.
 
 use cluster::SYSTEM_GROUP;
-use cluster::members::{
-    ADDRESS_BYTES_MAX, NODES_MAX, NodeRecord, NodeRole, NodeState, ZONE_BYTES_MAX,
-};
+use cluster::members::{ADDRESS_BYTES_MAX, NODES_MAX, NodeRecord, NodeRole, NodeState, ZONE_BYTES_MAX};
 
 use super::commands::{CatalogueAcceptance, CatalogueOutcome, CatalogueRejection};
 use super::{Catalogue, version};
 
 impl Catalogue {
     /// Whether such a node can belong to this cluster.
-    fn check_node(
-        &self,
-        node: u64,
-        record: &NodeRecord,
-        shards: u16,
-        supports: u16,
-    ) -> Result<(), CatalogueRejection> {
+    fn check_node(&self, node: u64, record: &NodeRecord, shards: u16, supports: u16) -> Result<(), CatalogueRejection> {
         if supports < self.version() {
             return Err(CatalogueRejection::NodeTooOld {
                 version: self.version(),
@@ -42,13 +34,7 @@ impl Catalogue {
         Ok(())
     }
 
-    pub(super) fn add_node(
-        &mut self,
-        node: u64,
-        record: &NodeRecord,
-        shards: u16,
-        supports: u16,
-    ) -> CatalogueOutcome {
+    pub(super) fn add_node(&mut self, node: u64, record: &NodeRecord, shards: u16, supports: u16) -> CatalogueOutcome {
         self.check_node(node, record, shards, supports)?;
         if let Some(known) = self.registry.nodes.get_mut(&node) {
             if known.peer != record.peer {
@@ -138,10 +124,7 @@ impl Catalogue {
     }
 
     pub(super) fn set_node_address(&mut self, node: u64, peer: &str) -> CatalogueOutcome {
-        let known = self
-            .registry
-            .node(node)
-            .ok_or(CatalogueRejection::NodeUnknown)?;
+        let known = self.registry.node(node).ok_or(CatalogueRejection::NodeUnknown)?;
         let record = NodeRecord {
             peer: peer.to_owned(),
             ..known.clone()
@@ -149,11 +132,7 @@ impl Catalogue {
         if !is_valid(node, &record) {
             return Err(CatalogueRejection::NodeInvalid);
         }
-        let mut others = self
-            .registry
-            .nodes
-            .iter()
-            .filter(|(other, _)| **other != node);
+        let mut others = self.registry.nodes.iter().filter(|(other, _)| **other != node);
         if let Some((&node, _)) = others.find(|(_, other)| other.peer == peer) {
             return Err(CatalogueRejection::AddressTaken { node });
         }
@@ -165,9 +144,7 @@ impl Catalogue {
         match self.registry.state(node) {
             None => Err(CatalogueRejection::NodeUnknown),
             // A node that is being removed is drained first anyway.
-            Some(NodeState::Draining | NodeState::Leaving) => {
-                Ok(CatalogueAcceptance::NodeUpdated { node })
-            }
+            Some(NodeState::Draining | NodeState::Leaving) => Ok(CatalogueAcceptance::NodeUpdated { node }),
             Some(NodeState::Member) => self.withdraw_member(node, NodeState::Draining),
         }
     }
@@ -225,11 +202,9 @@ impl Catalogue {
 }
 
 fn is_valid(node: u64, record: &NodeRecord) -> bool {
-    let has_host_and_port = record.peer.rsplit_once(':').is_some_and(|(host, port)| {
-        !host.is_empty() && port.parse::<u16>().is_ok_and(|port| port > 0)
-    });
-    node > 0
-        && has_host_and_port
-        && record.peer.len() <= ADDRESS_BYTES_MAX
-        && record.zone.len() <= ZONE_BYTES_MAX
+    let has_host_and_port = record
+        .peer
+        .rsplit_once(':')
+        .is_some_and(|(host, port)| !host.is_empty() && port.parse::<u16>().is_ok_and(|port| port > 0));
+    node > 0 && has_host_and_port && record.peer.len() <= ADDRESS_BYTES_MAX && record.zone.len() <= ZONE_BYTES_MAX
 }

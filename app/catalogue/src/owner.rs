@@ -29,9 +29,7 @@ impl Catalogue {
         let first = self.audit_log.records().take(SETUP_RECORDS_MAX);
         let mut entries = first.map(|record| &record.entry);
         // A request's name alone proves nothing.
-        entries.find(
-            |it| matches!(&it.actor, Actor::Certificate { name, .. } if name == SETUP_ACTOR),
-        )?;
+        entries.find(|it| matches!(&it.actor, Actor::Certificate { name, .. } if name == SETUP_ACTOR))?;
         entries.find_map(|entry| match entry.actor {
             Actor::Person { id, .. } if entry.request == SETUP_ACTOR => Some(HouseId(id)),
             _ => None,

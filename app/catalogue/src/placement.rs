@@ -13,12 +13,7 @@ use super::commands::{CatalogueAcceptance, CatalogueOutcome, CatalogueRejection}
 type Groups<'a> = &'a [(u32, GroupPlacement)];
 
 impl Catalogue {
-    pub(super) fn set_placement(
-        &mut self,
-        expected: u64,
-        replication: u8,
-        groups: Groups<'_>,
-    ) -> CatalogueOutcome {
+    pub(super) fn set_placement(&mut self, expected: u64, replication: u8, groups: Groups<'_>) -> CatalogueOutcome {
         let router = self.router().ok_or(CatalogueRejection::NoShards)?;
         let last = self.registry.placement.last_group();
         let last = last.max(router.count().into());
@@ -28,12 +23,7 @@ impl Catalogue {
         Ok(self.placement_set())
     }
 
-    pub(super) fn add_shards(
-        &mut self,
-        expected: u64,
-        replication: u8,
-        groups: Groups<'_>,
-    ) -> CatalogueOutcome {
+    pub(super) fn add_shards(&mut self, expected: u64, replication: u8, groups: Groups<'_>) -> CatalogueOutcome {
         if self.is_repetition(expected, replication, groups)? {
             return Ok(self.placement_set());
         }
@@ -69,12 +59,7 @@ impl Catalogue {
         }
     }
 
-    pub(super) fn release_replica(
-        &mut self,
-        expected: u64,
-        group: u32,
-        node: u64,
-    ) -> CatalogueOutcome {
+    pub(super) fn release_replica(&mut self, expected: u64, group: u32, node: u64) -> CatalogueOutcome {
         let placement = &mut self.registry.placement;
         // With a later placement, the node may have joined the group again.
         if placement.version != expected {
@@ -89,12 +74,7 @@ impl Catalogue {
     ///
     /// # Errors
     /// It is neither that, nor at version `expected`.
-    fn is_repetition(
-        &self,
-        expected: u64,
-        replication: u8,
-        groups: Groups<'_>,
-    ) -> Result<bool, CatalogueRejection> {
+    fn is_repetition(&self, expected: u64, replication: u8, groups: Groups<'_>) -> Result<bool, CatalogueRejection> {
         let placement = &self.registry.placement;
         let by_group: BTreeMap<u32, GroupPlacement> = groups.iter().cloned().collect();
         let version = placement.version;
@@ -110,25 +90,15 @@ impl Catalogue {
     }
 
     /// `groups` must be the system group and the shards up to `last`, each exactly once.
-    fn replace_placement(
-        &mut self,
-        replication: u8,
-        groups: Groups<'_>,
-        last: u32,
-    ) -> Result<(), CatalogueRejection> {
+    fn replace_placement(&mut self, replication: u8, groups: Groups<'_>, last: u32) -> Result<(), CatalogueRejection> {
         let by_group: BTreeMap<u32, GroupPlacement> = groups.iter().cloned().collect();
         let complete = groups.len() == by_group.len() && by_group.keys().copied().eq(0..=last);
         let possible = |(number, group): (&u32, &GroupPlacement)| {
             group.voters.len() == usize::from(replication)
                 && group.voters.is_subset(&self.registry.candidates(*number))
-                && group
-                    .leader
-                    .is_none_or(|leader| group.voters.contains(&leader))
+                && group.leader.is_none_or(|leader| group.voters.contains(&leader))
         };
-        if !(1..=REPLICATION_MAX).contains(&replication)
-            || !complete
-            || !by_group.iter().all(possible)
-        {
+        if !(1..=REPLICATION_MAX).contains(&replication) || !complete || !by_group.iter().all(possible) {
             return Err(CatalogueRejection::PlacementInvalid);
         }
         self.registry.replace_placement(replication, by_group);

@@ -10,10 +10,7 @@ use ledger::repair::Measure;
 use ledger::{EventId, ShardId, Timestamp, shard_generation};
 
 use crate::version::REPAIR_PAUSES;
-use crate::{
-    Catalogue, CatalogueAcceptance, CatalogueOutcome, CatalogueRejection, EventRecord, Restore,
-    text,
-};
+use crate::{Catalogue, CatalogueAcceptance, CatalogueOutcome, CatalogueRejection, EventRecord, Restore, text};
 
 /// Further findings take effect and are logged, but are not listed.
 pub const FINDINGS_MAX: usize = 10_000;
@@ -85,10 +82,7 @@ impl Catalogue {
             // The founder keeps its replica open until it has left the group.
             let group = new.shard.0.into();
             if !self.registry.belongs_to(new.founder, group) {
-                self.registry
-                    .placement
-                    .retiring
-                    .insert((group, new.founder));
+                self.registry.placement.retiring.insert((group, new.founder));
             }
         }
         if !std::mem::replace(&mut self.repairs.is_running, true) {
@@ -133,14 +127,11 @@ impl Catalogue {
                     details.lower_capacities(section, seats.count().into());
                     // A lost order can have them, so the time of their block must not release them.
                     if let LegSeats::Numbered(lost) = seats {
-                        details.retain_named_seats(|(of, seat)| {
-                            of != section || !lost.as_slice().contains(&seat)
-                        });
+                        details.retain_named_seats(|(of, seat)| of != section || !lost.as_slice().contains(&seat));
                     }
                 }
                 let sale = plan.rules.sale;
-                let is_recorded =
-                    sale == Sale::Scheduled || (records_all && sale != Sale::Cancelled);
+                let is_recorded = sale == Sale::Scheduled || (records_all && sale != Sale::Cancelled);
                 if matches!(measure, Measure::Pause { .. }) && is_recorded {
                     self.repairs.paused.insert(plan.event);
                     // Release 0.6.0 has left the opening time of a sale that it opened early in the future.
@@ -157,12 +148,7 @@ impl Catalogue {
 }
 
 /// The finding for an event that can have tickets in `shard` which no copy knows.
-fn unknown_tickets(
-    record: &EventRecord,
-    shard: ShardId,
-    now: Timestamp,
-    pauses_ended: bool,
-) -> Option<Finding> {
+fn unknown_tickets(record: &EventRecord, shard: ShardId, now: Timestamp, pauses_ended: bool) -> Option<Finding> {
     let (plan, details) = (&record.plan, &record.details);
     let has_passed = |time: Option<Timestamp>| time.is_some_and(|it| it <= now);
     let has_seats = plan.sections.iter().any(|it| it.shard == shard);

@@ -26,11 +26,7 @@ impl Catalogue {
         self.resale_watches.get(&event).copied().unwrap_or_default()
     }
 
-    pub(crate) fn record_resale_watch(
-        &mut self,
-        event: EventId,
-        watch: ResaleWatch,
-    ) -> CatalogueOutcome {
+    pub(crate) fn record_resale_watch(&mut self, event: EventId, watch: ResaleWatch) -> CatalogueOutcome {
         if self.event(event).is_none() {
             return Err(CatalogueRejection::EventUnknown);
         }

@@ -65,8 +65,7 @@ impl Catalogue {
         if self.version() >= version::RESTORES {
             return self.is_unreconciled;
         }
-        self.version() >= ledger::version::FOREIGN_REFUNDS_COUNTED
-            && self.audit_log_ends_unreconciled()
+        self.version() >= ledger::version::FOREIGN_REFUNDS_COUNTED && self.audit_log_ends_unreconciled()
     }
 
     /// Whether the ledgers have all money that the provider has returned at this account. If newer records evict the account's own from
@@ -111,9 +110,7 @@ impl Catalogue {
         let mut records = self.audit_log.records().rev();
         records.find_map(|record| match record.entry.action.as_str() {
             AWAIT_REPORT_ACTION => Some(Some(record.at)),
-            RESTORE_ACTION | RECOVER_ACTION | REPAIR_ACTION | RECONCILE_ACTION | SKIP_ACTION => {
-                Some(None)
-            }
+            RESTORE_ACTION | RECOVER_ACTION | REPAIR_ACTION | RECONCILE_ACTION | SKIP_ACTION => Some(None),
             _ => None,
         })?
     }

@@ -21,16 +21,12 @@ const EXPIRED_KEPT_MS: u64 = 7 * 24 * 3_600_000;
 
 impl Catalogue {
     /// Checks the limits for a new scanner, and deletes scanners that cannot be used any more.
-    pub(super) fn make_room_for_scanner(
-        &mut self,
-        record: &KeyRecord,
-    ) -> Result<(), CatalogueRejection> {
+    pub(super) fn make_room_for_scanner(&mut self, record: &KeyRecord) -> Result<(), CatalogueRejection> {
         let events = &self.events;
         let house_of = |key: &KeyRecord| Some(events.get(&key.event?)?.organizer);
         // A key without a house belongs to a deleted event, whose id is never used again.
-        let lasts_beyond = |key: &KeyRecord, time: Timestamp| {
-            key.expires_at.is_some_and(|end| time < end) && house_of(key).is_some()
-        };
+        let lasts_beyond =
+            |key: &KeyRecord, time: Timestamp| key.expires_at.is_some_and(|end| time < end) && house_of(key).is_some();
         let (now, house) = (record.created_at, house_of(record));
         let (mut all, mut of_house, mut of_member) = (0, 0, 0);
         let scanners = self.keys.values().filter(|key| key.is_scanner());

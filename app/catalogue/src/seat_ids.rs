@@ -25,8 +25,7 @@ pub fn parse_seat_id(id: &str) -> Option<(&str, u16, u16)> {
     let (section, row) = rest.rsplit_once('-')?;
     let strict = |text: &str| {
         // Signs and leading zeros are refused, so that each seat has exactly one id.
-        (text.bytes().all(|byte| byte.is_ascii_digit()) && !text.starts_with('0'))
-            .then(|| text.parse::<u16>().ok())?
+        (text.bytes().all(|byte| byte.is_ascii_digit()) && !text.starts_with('0')).then(|| text.parse::<u16>().ok())?
     };
     (!section.is_empty()).then_some((section, strict(row)?, strict(number)?))
 }

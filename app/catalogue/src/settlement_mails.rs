@@ -62,11 +62,7 @@ impl Catalogue {
     }
 
     /// The first of a list's new `recipients` whose mailbox would exceed [`ENTRIES_PER_MAILBOX_MAX`].
-    pub fn excess_settlement_recipient(
-        &self,
-        scope: SettlementScope,
-        recipients: &[Recipient],
-    ) -> Option<BuyerId> {
+    pub fn excess_settlement_recipient(&self, scope: SettlementScope, recipients: &[Recipient]) -> Option<BuyerId> {
         let house = self.settlement_house(scope);
         let entries = |mailbox: BuyerId| {
             self.settlement_mails()
@@ -87,14 +83,9 @@ impl Catalogue {
         let Some(record) = self.event(event).filter(|it| !it.plan.is_phase()) else {
             return false;
         };
-        let has_list = |event, is_tour| {
-            self.settlement_mails
-                .contains_key(&SettlementScope { event, is_tour })
-        };
+        let has_list = |event, is_tour| self.settlement_mails.contains_key(&SettlementScope { event, is_tour });
         let tour = record.plan.tour_id();
-        let is_last_night = self
-            .tour(tour)
-            .all(|it| it.plan.is_phase() || it.plan.event == event);
+        let is_last_night = self.tour(tour).all(|it| it.plan.is_phase() || it.plan.event == event);
         has_list(event, false) || is_last_night && has_list(tour, true)
     }
 
@@ -108,13 +99,10 @@ impl Catalogue {
             return Err(CatalogueRejection::EventUnknown);
         }
         let mut people = BTreeSet::new();
-        let is_valid =
-            |it: &Recipient| it.contact.len() <= CONTACT_BYTES_MAX && people.insert(it.person);
+        let is_valid = |it: &Recipient| it.contact.len() <= CONTACT_BYTES_MAX && people.insert(it.person);
         if recipients.len() > RECIPIENTS_MAX
             || !recipients.iter().all(is_valid)
-            || self
-                .excess_settlement_recipient(scope, recipients)
-                .is_some()
+            || self.excess_settlement_recipient(scope, recipients).is_some()
         {
             return Err(CatalogueRejection::EventInvalid);
         }

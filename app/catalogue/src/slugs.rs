@@ -59,12 +59,7 @@ impl Catalogue {
 
     /// Updates the retired slugs after a command about a live event. The index must be up to date.
     pub(crate) fn retire_slugs(&mut self, event: EventId, before: Option<&EventRecord>) {
-        for slug in self
-            .events
-            .get(&event)
-            .iter()
-            .flat_map(|it| &it.details.slugs)
-        {
+        for slug in self.events.get(&event).iter().flat_map(|it| &it.details.slugs) {
             self.retired_slugs.remove(slug);
         }
         let Some(before) = before.filter(|_| self.version() >= version::SLUGS_RETIRED) else {
@@ -88,11 +83,7 @@ impl Catalogue {
     }
 
     /// Checks that an event can have these slugs.
-    pub(crate) fn check_slugs(
-        &self,
-        event: EventId,
-        slugs: &[String],
-    ) -> Result<(), CatalogueRejection> {
+    pub(crate) fn check_slugs(&self, event: EventId, slugs: &[String]) -> Result<(), CatalogueRejection> {
         if slugs.len() > SLUGS_PER_EVENT_MAX || !slugs.iter().all(|slug| is_slug(slug)) {
             return Err(CatalogueRejection::EventInvalid);
         }

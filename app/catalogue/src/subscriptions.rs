@@ -171,10 +171,7 @@ impl Catalogue {
         all.filter(|known| known.house == house).count()
     }
 
-    fn subscription_mut(
-        &mut self,
-        id: SubscriptionId,
-    ) -> Result<&mut Subscription, CatalogueRejection> {
+    fn subscription_mut(&mut self, id: SubscriptionId) -> Result<&mut Subscription, CatalogueRejection> {
         let known = self.subscriptions.get_mut(&id).map(Arc::make_mut);
         known.ok_or(CatalogueRejection::SubscriptionUnknown)
     }
@@ -193,10 +190,7 @@ impl Catalogue {
             total: self.subscriptions.len() + 1,
         };
         let size = self.capacity.subscriptions;
-        if usage.own > SUBSCRIPTIONS_PER_HOUSE_MAX
-            || usage.total > size
-            || !self.allows(usage, size)
-        {
+        if usage.own > SUBSCRIPTIONS_PER_HOUSE_MAX || usage.total > size || !self.allows(usage, size) {
             return Err(CatalogueRejection::SubscriptionsMax);
         }
         let subscription = Subscription {
@@ -242,26 +236,16 @@ impl Catalogue {
         UPDATED
     }
 
-    pub(crate) fn record_reported(
-        &mut self,
-        id: SubscriptionId,
-        revision: u64,
-    ) -> CatalogueOutcome {
+    pub(crate) fn record_reported(&mut self, id: SubscriptionId, revision: u64) -> CatalogueOutcome {
         let known = self.subscription_mut(id)?;
         known.is_reported |= known.revision == revision;
         UPDATED
     }
 
-    pub(crate) fn rotate_secret(
-        &mut self,
-        id: SubscriptionId,
-        generation: u128,
-        at: Timestamp,
-    ) -> CatalogueOutcome {
+    pub(crate) fn rotate_secret(&mut self, id: SubscriptionId, generation: u128, at: Timestamp) -> CatalogueOutcome {
         let known = self.subscription_mut(id)?;
         let previous = &mut known.previous_secrets;
-        if known.generation == generation || previous.iter().any(|old| old.generation == generation)
-        {
+        if known.generation == generation || previous.iter().any(|old| old.generation == generation) {
             return UPDATED;
         }
         previous.retain(|old| old.expires_at > at);
@@ -297,11 +281,7 @@ impl Catalogue {
         UPDATED
     }
 
-    pub(crate) fn queue_message(
-        &mut self,
-        id: SubscriptionId,
-        message: Message,
-    ) -> CatalogueOutcome {
+    pub(crate) fn queue_message(&mut self, id: SubscriptionId, message: Message) -> CatalogueOutcome {
         let known = self.subscription_mut(id)?;
         let is_queued = known.queued.iter().any(|queued| queued.id == message.id);
         if is_queued || known.log.iter().any(|attempt| attempt.id == message.id) {

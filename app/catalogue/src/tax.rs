@@ -26,10 +26,7 @@ impl Tax {
             &seller.phone,
             &seller.email,
         ];
-        let rates = self
-            .rates
-            .iter()
-            .chain(self.fee.iter().map(|fee| &fee.rate));
+        let rates = self.rates.iter().chain(self.fee.iter().map(|fee| &fee.rate));
         let reasons = rates.map(|rate| &rate.exemption);
         texts.into_iter().chain(reasons).map(String::len).sum()
     }

@@ -9,10 +9,7 @@ const MILLISECONDS: DateTimePrinter = DateTimePrinter::new().precision(Some(3));
 
 pub fn id(id: u128) -> String {
     let mut buffer = Uuid::encode_buffer();
-    Uuid::from_u128(id)
-        .hyphenated()
-        .encode_lower(&mut buffer)
-        .to_owned()
+    Uuid::from_u128(id).hyphenated().encode_lower(&mut buffer).to_owned()
 }
 
 /// An id derived from a hash: its first 16 bytes.

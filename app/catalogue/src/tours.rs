@@ -84,8 +84,7 @@ impl Catalogue {
         let Some(tour) = rules.tour.as_ref().filter(|it| it.id != plan.event) else {
             return Ok(());
         };
-        let (phases, nights): (Vec<_>, Vec<_>) =
-            self.tour(tour.id).partition(|it| it.plan.is_phase());
+        let (phases, nights): (Vec<_>, Vec<_>) = self.tour(tour.id).partition(|it| it.plan.is_phase());
         let fits = nights.first().is_some_and(|night| {
             let known = &night.plan.rules;
             night.organizer == record.organizer
@@ -96,10 +95,7 @@ impl Catalogue {
             return Err(CatalogueRejection::EventInvalid);
         }
         let number = |rules: &EventRules| rules.phase().map(|it| it.number);
-        match phases
-            .iter()
-            .find(|it| number(&it.plan.rules) == number(rules))
-        {
+        match phases.iter().find(|it| number(&it.plan.rules) == number(rules)) {
             Some(other) => Err(CatalogueRejection::VersionConflict {
                 version: other.plan.version,
             }),
@@ -122,9 +118,7 @@ impl Catalogue {
         // A changed limit per person holds for all nights. A new member takes over that of the newest night, because an older one
         // may have been in the archive during a change.
         let seats_max = match before {
-            None => nights
-                .max_by_key(|it| it.created_at)
-                .map(|it| limit(&it.plan)),
+            None => nights.max_by_key(|it| it.created_at).map(|it| limit(&it.plan)),
             Some(before) => after.map(limit).filter(|it| *it != limit(before)),
         };
         let phases = members.iter().map(Arc::as_ref);
@@ -132,8 +126,7 @@ impl Catalogue {
         for member in &members {
             let (event, rules) = (member.plan.event, &member.plan.rules);
             let derived = derive(member, &phases, seats_max);
-            let has_new_version =
-                event == changed && before.is_none_or(|it| it.version != member.plan.version);
+            let has_new_version = event == changed && before.is_none_or(|it| it.version != member.plan.version);
             if derived != *rules
                 && let Some(version) = member.plan.version.checked_add((!has_new_version).into())
                 && self.archive.is_live(event)

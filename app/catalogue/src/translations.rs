@@ -40,9 +40,7 @@ impl TranslatedText {
     /// What it counts towards the limit of its event or house.
     pub fn bytes(&self) -> usize {
         let all = self.translations.iter();
-        let strings = all
-            .flat_map(|it| [&it.language, &it.text])
-            .chain([&self.original]);
+        let strings = all.flat_map(|it| [&it.language, &it.text]).chain([&self.original]);
         strings.map(|it| it.len() + Self::STRING_BYTES).sum()
     }
 }

@@ -1,8 +1,6 @@
 //! Goal: the catalogue keeps the beginning of a problem over restarts, and decides when its next email is due.
 
-use catalogue::alarms::{
-    Alarm, AlarmKind, CAUSE_BYTES_MAX, CAUSES_MAX, EPISODE_GAP_MS, MAIL_GAP_MS, REMINDER_MS,
-};
+use catalogue::alarms::{Alarm, AlarmKind, CAUSE_BYTES_MAX, CAUSES_MAX, EPISODE_GAP_MS, MAIL_GAP_MS, REMINDER_MS};
 use catalogue::{Catalogue, CatalogueCommand, CatalogueRejection, version};
 use ledger::Timestamp;
 

@@ -13,9 +13,7 @@ fn a_cap_of_houses_shows_the_fullest_one_and_its_share() {
         draft_bytes: 1_000,
         ..Capacity::default()
     };
-    let mut catalogue = Catalogue::default()
-        .at_version(NEWEST)
-        .with_capacity(capacity);
+    let mut catalogue = Catalogue::default().at_version(NEWEST).with_capacity(capacity);
     let closing = |id| Closing {
         id,
         clerk: BuyerId(1),
@@ -57,12 +55,6 @@ fn a_cap_of_houses_shows_the_fullest_one_and_its_share() {
     ] {
         assert!(caps.contains(&expected), "{expected:?}: {caps:?}");
     }
-    let allows = |own| {
-        Usage {
-            own,
-            total: own + 200,
-        }
-        .is_within_share(1_000)
-    };
+    let allows = |own| Usage { own, total: own + 200 }.is_within_share(1_000);
     assert!(allows(700) && !allows(701));
 }

@@ -127,22 +127,14 @@ fn changed_snapshots_of_the_system_group_are_refused_or_restored() {
 fn ledger_snapshots() -> BTreeMap<String, Vec<Bytes>> {
     let folder = std::fs::read_dir(path("../../proto/tests/golden/v1"));
     let entries = folder.expect("the folder is in the repository");
-    let mut files: Vec<_> = entries
-        .map(|entry| entry.expect("readable").path())
-        .collect();
+    let mut files: Vec<_> = entries.map(|entry| entry.expect("readable").path()).collect();
     files.sort();
     let mut snapshots: BTreeMap<String, Vec<Bytes>> = BTreeMap::new();
     for file in files {
         let stem = file.file_stem().expect("a name").to_string_lossy();
-        if let Some((name, _)) = stem
-            .rsplit_once('_')
-            .filter(|_| stem.starts_with("snapshot_"))
-        {
+        if let Some((name, _)) = stem.rsplit_once('_').filter(|_| stem.starts_with("snapshot_")) {
             let part = std::fs::read(&file).expect("readable");
-            snapshots
-                .entry(name.to_owned())
-                .or_default()
-                .push(part.into());
+            snapshots.entry(name.to_owned()).or_default().push(part.into());
         }
     }
     snapshots
@@ -153,8 +145,6 @@ fn changed_snapshots_of_a_ledger_are_refused_or_restored() {
     let snapshots = ledger_snapshots();
     assert!(snapshots.len() >= 15, "{:?}", snapshots.keys());
     for (name, parts) in snapshots {
-        try_changed_parts(&name, &parts, |parts| {
-            proto::snapshot::restore(SHARD, parts).is_ok()
-        });
+        try_changed_parts(&name, &parts, |parts| proto::snapshot::restore(SHARD, parts).is_ok());
     }
 }

@@ -4,8 +4,8 @@ use bytes::Bytes;
 use catalogue::codec;
 use catalogue::version::{NEWEST, TILLS_CLOSED};
 use catalogue::{
-    CLOSING_BYTES_MAX, Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueOutcome,
-    CatalogueRejection, ClosedSum, Closing,
+    CLOSING_BYTES_MAX, Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueOutcome, CatalogueRejection,
+    ClosedSum, Closing,
 };
 use ledger::{BuyerId, Money, Timestamp};
 use people::HouseId;
@@ -59,10 +59,7 @@ fn of_two_closings_after_the_same_one_the_second_is_refused() {
     };
     assert_eq!(close(&mut catalogue, 3, repeated), closed(1));
     let known: Vec<_> = catalogue.closings(HOUSE).collect();
-    let ids: Vec<_> = known
-        .iter()
-        .map(|(number, kept)| (*number, kept.id))
-        .collect();
+    let ids: Vec<_> = known.iter().map(|(number, kept)| (*number, kept.id)).collect();
     assert_eq!(ids, [(1, 11), (2, 13), (3, 14), (4, 15)]);
     assert_eq!(*known[0].1, closing(11, 1));
     assert_eq!(catalogue.closings(HouseId(2)).count(), 0);

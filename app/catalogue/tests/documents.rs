@@ -45,9 +45,9 @@ fn who_has_stored_much_leaves_room_for_the_others() {
 /// Replicas of cluster version 4 decide by this formula.
 #[test]
 fn the_bytes_of_a_house_are_limited_as_in_earlier_releases() {
-    for (size, others, own) in (0..24).flat_map(|size| {
-        (0..30).flat_map(move |others| (1..30).map(move |own| (size, others, own)))
-    }) {
+    for (size, others, own) in
+        (0..24).flat_map(|size| (0..30).flat_map(move |others| (1..30).map(move |own| (size, others, own))))
+    {
         let share = size / 4;
         let max = if own > share { size - share } else { size };
         assert_eq!(own <= house_bytes_max(size, others), own + others <= max);

@@ -5,8 +5,8 @@ use bytes::Bytes;
 use catalogue::codec;
 use catalogue::version::{DRAFTS, NEWEST};
 use catalogue::{
-    Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueOutcome, CatalogueRejection,
-    DRAFT_BYTES_MAX, DRAFTS_BYTES_MAX, DRAFTS_PER_ORGANIZER_MAX, Draft, DraftId,
+    Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueOutcome, CatalogueRejection, DRAFT_BYTES_MAX,
+    DRAFTS_BYTES_MAX, DRAFTS_PER_ORGANIZER_MAX, Draft, DraftId,
 };
 use ledger::Timestamp;
 
@@ -52,14 +52,8 @@ fn of_two_changes_to_one_revision_the_second_is_refused() {
     assert!(restored == catalogue);
 
     assert_eq!(delete(&mut catalogue, 1, 1), conflict);
-    assert_eq!(
-        delete(&mut catalogue, 1, 2),
-        Ok(CatalogueAcceptance::DraftDeleted)
-    );
-    assert_eq!(
-        delete(&mut catalogue, 1, 2),
-        Ok(CatalogueAcceptance::DraftDeleted)
-    );
+    assert_eq!(delete(&mut catalogue, 1, 2), Ok(CatalogueAcceptance::DraftDeleted));
+    assert_eq!(delete(&mut catalogue, 1, 2), Ok(CatalogueAcceptance::DraftDeleted));
     let gone = Err(CatalogueRejection::DraftUnknown);
     assert_eq!(save(&mut catalogue, 1, draft(7, 3, "late")), gone);
     assert!(catalogue.drafts().is_empty());
@@ -80,12 +74,7 @@ fn drafts_are_limited_in_size_and_number() {
     // A known draft can still be changed, and others have room.
     save(&mut catalogue, 0, draft(0, 2, "{ }")).expect("no further draft");
     let mut stored = 0;
-    while save(
-        &mut catalogue,
-        2_000 + stored,
-        draft(stored + 1, 1, large.clone()),
-    ) != full
-    {
+    while save(&mut catalogue, 2_000 + stored, draft(stored + 1, 1, large.clone())) != full {
         stored += 1;
     }
     // The small drafts take the place of one large one.

@@ -3,8 +3,7 @@
 use catalogue::repairs::ShardGeneration;
 use catalogue::version::{EVENTS_DELETED, NEWEST};
 use catalogue::{
-    Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, EventDetails,
-    EventRecord, Restore, text,
+    Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, EventDetails, EventRecord, Restore, text,
 };
 use ledger::events::Sale;
 use ledger::limits::{SEATS_PER_EVENT_MAX, SEATS_PER_ORGANIZER_MAX, SECTIONS_PER_EVENT_MAX};
@@ -75,10 +74,7 @@ fn the_sections_of_all_events_are_limited() {
         catalogue.apply(&command).err().map(|why| (number, why))
     });
     let max = 200_000;
-    assert_eq!(
-        refused,
-        Some((100, CatalogueRejection::ClusterSectionsMax { max }))
-    );
+    assert_eq!(refused, Some((100, CatalogueRejection::ClusterSectionsMax { max })));
 }
 
 /// Replicas of the release before do not know these limits.
@@ -96,16 +92,8 @@ fn a_closed_event_is_deleted_and_its_id_is_never_used_again() {
     catalogue.apply(&create).expect("a small event");
     let event = EventId(7);
     let delete = |expected| CatalogueCommand::DeleteEvent { event, expected };
-    assert_eq!(
-        catalogue.apply(&delete(1)),
-        Err(CatalogueRejection::EventOnSale)
-    );
-    let mut rules = catalogue
-        .event(event)
-        .expect("it exists")
-        .plan
-        .rules
-        .clone();
+    assert_eq!(catalogue.apply(&delete(1)), Err(CatalogueRejection::EventOnSale));
+    let mut rules = catalogue.event(event).expect("it exists").plan.rules.clone();
     rules.sale = Sale::Closed;
     let close = CatalogueCommand::ChangeRules {
         event,
@@ -116,10 +104,7 @@ fn a_closed_event_is_deleted_and_its_id_is_never_used_again() {
     let conflict = CatalogueRejection::VersionConflict { version: 2 };
     assert_eq!(catalogue.apply(&delete(1)), Err(conflict));
     for _ in 0..2 {
-        assert_eq!(
-            catalogue.apply(&delete(2)),
-            Ok(CatalogueAcceptance::EventDeleted)
-        );
+        assert_eq!(catalogue.apply(&delete(2)), Ok(CatalogueAcceptance::EventDeleted));
         assert!(catalogue.event(event).is_none());
     }
     let was_deleted = CatalogueRejection::EventWasDeleted;
@@ -217,11 +202,7 @@ fn a_repair_without_the_copy_of_a_core_node_pauses_the_sales_in_its_shard() {
             let expected = expected.filter(|_| may_lack_tickets);
             let mut findings = catalogue.repairs().findings.iter();
             let finding = findings.find(|it| it.contains(&text::id(number)));
-            assert_eq!(
-                finding.and_then(|it| it.split(':').next()),
-                expected,
-                "{number}"
-            );
+            assert_eq!(finding.and_then(|it| it.split(':').next()), expected, "{number}");
             let plan = &catalogue.event(EventId(number)).expect("it exists").plan;
             let is_paused = expected.is_some();
             let expected = match (is_paused, sale) {

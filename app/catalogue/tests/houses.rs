@@ -4,8 +4,8 @@ use bytes::Bytes;
 use catalogue::codec;
 use catalogue::version::{HOUSES, NEWEST};
 use catalogue::{
-    Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueOutcome, CatalogueRejection,
-    DocumentId, HOUSE_BYTES_MAX, HOUSES_BYTES_MAX, House, Piece,
+    Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueOutcome, CatalogueRejection, DocumentId,
+    HOUSE_BYTES_MAX, HOUSES_BYTES_MAX, House, Piece,
 };
 use people::HouseId;
 
@@ -60,10 +60,7 @@ fn a_logo_is_a_stored_picture_and_stays() {
     }
     save(&mut catalogue, 1, with_logo).expect("the picture exists");
     let delete = CatalogueCommand::DeleteDocument { document: logo };
-    assert_eq!(
-        catalogue.apply(&delete),
-        Err(CatalogueRejection::DocumentInUse)
-    );
+    assert_eq!(catalogue.apply(&delete), Err(CatalogueRejection::DocumentInUse));
     // Issued receipts still show it.
     let until = ledger::Timestamp(5);
     let replaced = House {
@@ -81,10 +78,7 @@ fn a_logo_is_a_stored_picture_and_stays() {
         Err(CatalogueRejection::VersionTooLow { required: 6 })
     );
     save(&mut catalogue, 1, replaced).expect("a valid change");
-    assert_eq!(
-        catalogue.apply(&delete),
-        Err(CatalogueRejection::DocumentInUse)
-    );
+    assert_eq!(catalogue.apply(&delete), Err(CatalogueRejection::DocumentInUse));
     save(&mut catalogue, 1, named(3, "Old Theatre")).expect("a valid change");
     assert!(catalogue.apply(&delete).is_ok());
 }

@@ -8,9 +8,7 @@ use catalogue::CatalogueAcceptance::{NodeUpdated, PlacementSet};
 use catalogue::CatalogueCommand::{
     AddNode, DrainNode, FinishNodeRemoval, FixShards, RemoveNode, SetPlacement, UndrainNode,
 };
-use catalogue::codec::{
-    decode_command, decode_outcome, encode_command, encode_outcome, restore, save,
-};
+use catalogue::codec::{decode_command, decode_outcome, encode_command, encode_outcome, restore, save};
 use catalogue::version::OLDEST;
 use catalogue::{Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueRejection};
 use cluster::members::{GroupPlacement, NodeRecord, NodeRole, NodeState};
@@ -61,31 +59,19 @@ pub fn cluster() -> Catalogue {
 #[test]
 fn a_restored_cluster_drops_the_nodes_of_the_cluster_that_was_backed_up() {
     let mut catalogue = cluster();
-    let set_origin = CatalogueCommand::SetOriginCluster {
-        origin_cluster_id: 7,
-    };
+    let set_origin = CatalogueCommand::SetOriginCluster { origin_cluster_id: 7 };
     for _ in 0..2 {
         // The second time: the cluster that was backed up had itself been restored.
-        catalogue
-            .apply(&add(9, "old:1", ""))
-            .expect("a valid command");
+        catalogue.apply(&add(9, "old:1", "")).expect("a valid command");
         let outcome = catalogue.apply(&set_origin);
         assert_eq!(outcome, Ok(CatalogueAcceptance::OriginClusterSet));
         assert_eq!(catalogue.registry().nodes().count(), 0);
         assert_eq!(catalogue.registry().placement().version, 0);
     }
     assert_eq!(catalogue.origin_cluster_id(), Some(7));
-    let other = CatalogueCommand::SetOriginCluster {
-        origin_cluster_id: 8,
-    };
-    assert_eq!(
-        catalogue.apply(&other),
-        Err(CatalogueRejection::OriginClusterIsFixed)
-    );
-    assert_eq!(
-        restore(&save(&catalogue)).expect("parts that it saved"),
-        catalogue
-    );
+    let other = CatalogueCommand::SetOriginCluster { origin_cluster_id: 8 };
+    assert_eq!(catalogue.apply(&other), Err(CatalogueRejection::OriginClusterIsFixed));
+    assert_eq!(restore(&save(&catalogue)).expect("parts that it saved"), catalogue);
     for command in [set_origin, other] {
         let bytes = encode_command(&command);
         assert_eq!(decode_command(&bytes), Ok(command));
@@ -112,20 +98,11 @@ fn a_node_is_added_votes_is_removed_and_its_id_is_never_reused() {
             place(1, &[1, 3, 4]),
             Err(CatalogueRejection::PlacementConflict { version: 2 }),
         ),
-        (
-            FinishNodeRemoval { node: 1 },
-            Err(CatalogueRejection::NotDrained),
-        ),
+        (FinishNodeRemoval { node: 1 }, Err(CatalogueRejection::NotDrained)),
         (RemoveNode { node: 1 }, Ok(NodeUpdated { node: 1 })),
         (RemoveNode { node: 1 }, Ok(NodeUpdated { node: 1 })),
-        (
-            UndrainNode { node: 1 },
-            Err(CatalogueRejection::NodeIsLeaving),
-        ),
-        (
-            place(2, &[1, 2, 3]),
-            Err(CatalogueRejection::PlacementInvalid),
-        ),
+        (UndrainNode { node: 1 }, Err(CatalogueRejection::NodeIsLeaving)),
+        (place(2, &[1, 2, 3]), Err(CatalogueRejection::PlacementInvalid)),
         (
             RemoveNode { node: 2 },
             Err(CatalogueRejection::TooFewNodes { replication: 3 }),
@@ -134,10 +111,7 @@ fn a_node_is_added_votes_is_removed_and_its_id_is_never_reused() {
             DrainNode { node: 2 },
             Err(CatalogueRejection::TooFewNodes { replication: 3 }),
         ),
-        (
-            add(5, "a:1", ""),
-            Err(CatalogueRejection::AddressTaken { node: 1 }),
-        ),
+        (add(5, "a:1", ""), Err(CatalogueRejection::AddressTaken { node: 1 })),
         (FinishNodeRemoval { node: 1 }, Ok(NodeUpdated { node: 1 })),
         (FinishNodeRemoval { node: 1 }, Ok(NodeUpdated { node: 1 })),
         (add(1, "a:1", ""), Err(CatalogueRejection::NodeWasRemoved)),
@@ -154,16 +128,8 @@ fn a_node_is_added_votes_is_removed_and_its_id_is_never_reused() {
         );
         let bytes = encode_command(&command);
         assert_eq!(decode_command(&bytes), Ok(command), "{number}");
-        assert_eq!(
-            decode_outcome(&encode_outcome(&outcome)),
-            Ok(outcome),
-            "{number}"
-        );
-        assert_eq!(
-            restore(&save(&catalogue)).as_ref(),
-            Ok(&catalogue),
-            "{number}"
-        );
+        assert_eq!(decode_outcome(&encode_outcome(&outcome)), Ok(outcome), "{number}");
+        assert_eq!(restore(&save(&catalogue)).as_ref(), Ok(&catalogue), "{number}");
     }
 }
 
@@ -186,28 +152,16 @@ fn invalid_commands_are_rejected_with_the_reason() {
         (add(4, ":1", ""), CatalogueRejection::NodeInvalid),
         (add(4, "d:0", ""), CatalogueRejection::NodeInvalid),
         (add(4, "d:1", &long), CatalogueRejection::NodeInvalid),
-        (
-            other_shards,
-            CatalogueRejection::ShardsAreFixed { shards: 2 },
-        ),
+        (other_shards, CatalogueRejection::ShardsAreFixed { shards: 2 }),
         (add(1, "d:1", ""), CatalogueRejection::NodeIdTaken),
-        (
-            add(4, "b:1", ""),
-            CatalogueRejection::AddressTaken { node: 2 },
-        ),
+        (add(4, "b:1", ""), CatalogueRejection::AddressTaken { node: 2 }),
         (DrainNode { node: 9 }, CatalogueRejection::NodeUnknown),
         (UndrainNode { node: 9 }, CatalogueRejection::NodeUnknown),
         (RemoveNode { node: 9 }, CatalogueRejection::NodeUnknown),
-        (
-            FinishNodeRemoval { node: 9 },
-            CatalogueRejection::NodeUnknown,
-        ),
+        (FinishNodeRemoval { node: 9 }, CatalogueRejection::NodeUnknown),
         (place(1, &[]), CatalogueRejection::PlacementInvalid),
         (place(1, &[1, 2, 9]), CatalogueRejection::PlacementInvalid),
-        (
-            place(0, &[1]),
-            CatalogueRejection::PlacementConflict { version: 1 },
-        ),
+        (place(0, &[1]), CatalogueRejection::PlacementConflict { version: 1 }),
     ];
     for (command, reason) in cases {
         assert_eq!(catalogue.apply(&command), Err(reason), "{command:?}");
@@ -276,10 +230,7 @@ fn an_id_is_claimed_once_and_takes_the_place_of_the_member_at_its_address() {
     };
     let mut catalogue = cluster().at_version(catalogue::version::NODES_REPLACED);
     for (command, outcome) in [
-        (
-            claim(1, "a:1"),
-            Err(CatalogueRejection::AddressTaken { node: 1 }),
-        ),
+        (claim(1, "a:1"), Err(CatalogueRejection::AddressTaken { node: 1 })),
         (claim(1, "x:1"), Err(CatalogueRejection::NodeIdTaken)),
         (claim(1_001, "a:1"), Ok(NodeUpdated { node: 1_001 })),
         (
@@ -289,10 +240,7 @@ fn an_id_is_claimed_once_and_takes_the_place_of_the_member_at_its_address() {
         (claim(2_001, "a:1"), Ok(NodeUpdated { node: 2_001 })),
         (FinishNodeRemoval { node: 1 }, Ok(NodeUpdated { node: 1 })),
         (claim(1, "a:1"), Err(CatalogueRejection::NodeWasRemoved)),
-        (
-            move_to(2, "c:1"),
-            Err(CatalogueRejection::AddressTaken { node: 3 }),
-        ),
+        (move_to(2, "c:1"), Err(CatalogueRejection::AddressTaken { node: 3 })),
         (move_to(2, "x"), Err(CatalogueRejection::NodeInvalid)),
         (move_to(2, "x:1"), Ok(NodeUpdated { node: 2 })),
         (claim(4, "b:1"), Ok(NodeUpdated { node: 4 })),
@@ -301,10 +249,7 @@ fn an_id_is_claimed_once_and_takes_the_place_of_the_member_at_its_address() {
     }
     assert_eq!(catalogue.registry().members(), [2, 3, 4, 2_001].into());
     for group in catalogue.registry().placement().groups.values() {
-        assert_eq!(
-            (&group.voters, group.leader),
-            (&[2, 3, 2_001].into(), Some(2_001))
-        );
+        assert_eq!((&group.voters, group.leader), (&[2, 3, 2_001].into(), Some(2_001)));
     }
     assert_eq!(restore(&save(&catalogue)), Ok(catalogue));
 }

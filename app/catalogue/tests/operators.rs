@@ -2,14 +2,12 @@
 //! one step.
 
 use bytes::Bytes;
-use catalogue::codec::{
-    decode_audited, decode_outcome, encode_audited, encode_command, encode_outcome, restore, save,
-};
+use catalogue::codec::{decode_audited, decode_outcome, encode_audited, encode_command, encode_outcome, restore, save};
 use catalogue::restores::{RECONCILE_ACTION, RESTORE_ACTION, SKIP_ACTION};
 use catalogue::version::{NEWEST, RESTORES};
 use catalogue::{
-    AUDIT_RECORDS_MAX, AUDIT_TEXT_BYTES_MAX, Actor, AuditEntry, Catalogue, CatalogueAcceptance,
-    CatalogueCommand, CatalogueRejection, KEYS_MAX, KeyId, KeyRecord, KeyRole,
+    AUDIT_RECORDS_MAX, AUDIT_TEXT_BYTES_MAX, Actor, AuditEntry, Catalogue, CatalogueAcceptance, CatalogueCommand,
+    CatalogueRejection, KEYS_MAX, KeyId, KeyRecord, KeyRole,
 };
 use ledger::{EventId, Timestamp};
 
@@ -64,10 +62,7 @@ fn actors() -> [Actor; 5] {
             name,
             role: role.clone(),
         },
-        Actor::Person {
-            id: u128::MAX,
-            role,
-        },
+        Actor::Person { id: u128::MAX, role },
     ]
 }
 
@@ -98,9 +93,7 @@ fn refunds_wait_after_a_restore_also_when_its_audit_record_was_evicted() {
             ..catalogue::Capacity::default()
         };
         let mut catalogue = newest().at_version(version).with_capacity(capacity);
-        let origin = CatalogueCommand::SetOriginCluster {
-            origin_cluster_id: 7,
-        };
+        let origin = CatalogueCommand::SetOriginCluster { origin_cluster_id: 7 };
         apply(&mut catalogue, RESTORE_ACTION, origin);
         catalogue
     };
@@ -115,11 +108,7 @@ fn refunds_wait_after_a_restore_also_when_its_audit_record_was_evicted() {
         apply(&mut catalogue, "evicts", raise());
         let mut catalogue = restore(&save(&catalogue)).expect("parts that it saved");
         assert!(catalogue.awaits_reconciliation(), "version {version}");
-        apply(
-            &mut catalogue,
-            SKIP_ACTION,
-            CatalogueCommand::EndReconciliation,
-        );
+        apply(&mut catalogue, SKIP_ACTION, CatalogueCommand::EndReconciliation);
         assert!(!catalogue.awaits_reconciliation(), "version {version}");
     }
     for action in [RECONCILE_ACTION, SKIP_ACTION] {
@@ -162,37 +151,19 @@ fn audit_changes(version: u16, time_of_late_record: u64) {
     let mut catalogue = newest().at_version(version);
     let shards = CatalogueCommand::FixShards { shards: 2 };
     let at = Timestamp(50);
-    assert!(
-        catalogue
-            .apply_audited(at, Some(&entry(1)), &shards)
-            .is_ok()
-    );
+    assert!(catalogue.apply_audited(at, Some(&entry(1)), &shards).is_ok());
     // A repeated proposal.
-    assert!(
-        catalogue
-            .apply_audited(at, Some(&entry(1)), &shards)
-            .is_ok()
-    );
+    assert!(catalogue.apply_audited(at, Some(&entry(1)), &shards).is_ok());
     let other = CatalogueCommand::FixShards { shards: 3 };
     let refused = catalogue.apply_audited(at, Some(&entry(2)), &other);
-    assert_eq!(
-        refused,
-        Err(CatalogueRejection::ShardsAreFixed { shards: 2 })
-    );
+    assert_eq!(refused, Err(CatalogueRejection::ShardsAreFixed { shards: 2 }));
     // A command of the cluster itself is not audited.
     assert!(catalogue.apply_audited(at, None, &shards).is_ok());
     // Times of records decrease only at versions whose clock an operator can reset.
-    let noted = catalogue.apply_audited(
-        Timestamp(40),
-        Some(&entry(3)),
-        &CatalogueCommand::AddAuditEntry,
-    );
+    let noted = catalogue.apply_audited(Timestamp(40), Some(&entry(3)), &CatalogueCommand::AddAuditEntry);
     assert_eq!(noted, Ok(CatalogueAcceptance::AuditEntryAdded));
     let records: Vec<_> = catalogue.audit_log().records().collect();
-    let records: Vec<_> = records
-        .iter()
-        .map(|r| (r.number, r.at.0, r.entry.id))
-        .collect();
+    let records: Vec<_> = records.iter().map(|r| (r.number, r.at.0, r.entry.id)).collect();
     assert_eq!(records, [(1, 50, 1), (2, time_of_late_record, 3)]);
     assert_eq!(catalogue.audit_log().next_number(), 3);
 }
@@ -205,8 +176,7 @@ fn the_audit_log_keeps_the_newest_records_and_their_numbers() {
     for id in 1..=more {
         let about = long.clone();
         let entry = AuditEntry { about, ..entry(id) };
-        let noted =
-            catalogue.apply_audited(Timestamp(1), Some(&entry), &CatalogueCommand::AddAuditEntry);
+        let noted = catalogue.apply_audited(Timestamp(1), Some(&entry), &CatalogueCommand::AddAuditEntry);
         noted.expect("adding an audit entry is never rejected");
     }
     let mut records = catalogue.audit_log().records();
@@ -216,10 +186,7 @@ fn the_audit_log_keeps_the_newest_records_and_their_numbers() {
     assert_eq!(records.count() + 1, AUDIT_RECORDS_MAX);
     let back = restore(&save(&catalogue)).expect("parts that it saved");
     assert_eq!(back, catalogue);
-    assert_eq!(
-        back.audit_log().next_number(),
-        catalogue.audit_log().next_number()
-    );
+    assert_eq!(back.audit_log().next_number(), catalogue.audit_log().next_number());
 }
 
 #[test]
@@ -286,33 +253,20 @@ fn a_key_is_created_once_revoked_for_ever_and_their_number_is_limited() {
         key: KeyId(key),
         at: Timestamp(at),
     };
-    assert_eq!(
-        catalogue.apply(&revoke(3, 5)),
-        Err(CatalogueRejection::KeyUnknown)
-    );
+    assert_eq!(catalogue.apply(&revoke(3, 5)), Err(CatalogueRejection::KeyUnknown));
     assert_eq!(catalogue.apply(&revoke(1, 5)), updated(1));
     assert_eq!(catalogue.apply(&revoke(1, 6)), updated(1));
     let known = catalogue.key(KeyId(1)).expect("revoked keys are stored");
     assert_eq!(known.revoked_at, Some(Timestamp(5)));
     let again = catalogue.apply(&create(1, record("north")));
-    assert_eq!(
-        again,
-        Err(CatalogueRejection::KeyIdTaken),
-        "a revoked id is not reused"
-    );
+    assert_eq!(again, Err(CatalogueRejection::KeyIdTaken), "a revoked id is not reused");
 
     for key in 2..=KEYS_MAX as u64 {
         assert_eq!(catalogue.apply(&create(key, record("more"))), updated(key));
     }
     let more = KEYS_MAX as u64 + 1;
-    assert_eq!(
-        catalogue.apply(&create(more, record("more"))),
-        updated(more)
-    );
-    assert!(
-        catalogue.key(KeyId(1)).is_none(),
-        "the revoked key was deleted"
-    );
+    assert_eq!(catalogue.apply(&create(more, record("more"))), updated(more));
+    assert!(catalogue.key(KeyId(1)).is_none(), "the revoked key was deleted");
     let full = catalogue.apply(&create(more + 1, record("more")));
     assert_eq!(full, Err(CatalogueRejection::KeysMax));
     assert_eq!(restore(&save(&catalogue)), Ok(catalogue));
@@ -338,10 +292,7 @@ fn commands_and_outcomes_about_keys_and_the_audit_log_survive_encoding() {
         CatalogueCommand::AddAuditEntry,
     ];
     for command in &commands {
-        assert_eq!(
-            decode_audited(&encode_command(command)),
-            Ok((None, command.clone()))
-        );
+        assert_eq!(decode_audited(&encode_command(command)), Ok((None, command.clone())));
         for actor in actors() {
             let entry = AuditEntry { actor, ..entry(5) };
             let bytes = encode_audited(Some(&entry), command);
@@ -370,10 +321,7 @@ fn the_encoding_of_keys_and_audit_entries_is_stable() {
         at: Timestamp(9),
     };
     assert_eq!(hex(encode_command(&revoke)), "aa010408011009");
-    assert_eq!(
-        hex(encode_command(&CatalogueCommand::AddAuditEntry)),
-        "b20100"
-    );
+    assert_eq!(hex(encode_command(&CatalogueCommand::AddAuditEntry)), "b20100");
     let hash = "07".repeat(32);
     assert_eq!(
         hex(encode_command(&create(1, record("n")))),
@@ -407,8 +355,7 @@ fn owner_outlasts_the_audit_records_of_the_setup() {
             request,
             ..entry(id)
         };
-        let noted =
-            catalogue.apply_audited(Timestamp(1), Some(&entry), &CatalogueCommand::AddAuditEntry);
+        let noted = catalogue.apply_audited(Timestamp(1), Some(&entry), &CatalogueCommand::AddAuditEntry);
         noted.expect("adding an audit entry is never rejected");
     }
     let back = restore(&save(&catalogue)).expect("parts that it saved");

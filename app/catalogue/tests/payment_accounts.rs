@@ -7,9 +7,7 @@ use catalogue::CatalogueCommand::{
 };
 use catalogue::payment_accounts::AccountConflict;
 use catalogue::version::SHARED_SETTINGS;
-use catalogue::{
-    AccountMode, AccountSettings, Catalogue, CatalogueCommand, CatalogueRejection, SettingsReport,
-};
+use catalogue::{AccountMode, AccountSettings, Catalogue, CatalogueCommand, CatalogueRejection, SettingsReport};
 use cluster::members::NodeRecord;
 
 use crate::members::{cluster, place};
@@ -94,9 +92,7 @@ fn a_change_is_adopted_when_the_last_node_reports_it_or_is_removed() {
     report(&mut catalogue, &[2], &opera("opera", "acct_1", &[]));
     assert_eq!(of_opera(&catalogue), None);
     catalogue.apply(&add(4)).expect("a new node");
-    catalogue
-        .apply(&RemoveNode { node: 3 })
-        .expect("three remain");
+    catalogue.apply(&RemoveNode { node: 3 }).expect("three remain");
     assert_eq!(of_opera(&catalogue), None, "node 4 has not reported");
     report(&mut catalogue, &[4], &opera("opera", "", &[]));
     assert_eq!(of_opera(&catalogue), Some(("opera", "acct_1")));
@@ -124,16 +120,9 @@ fn an_account_with_payments_is_replaced_or_removed_only_if_the_settings_say_so()
     report(&mut catalogue, &[1, 2, 3], &missing);
     assert_eq!(of_opera(&catalogue), Some(("opera", "acct_1")));
     let name = "opera".to_owned();
-    assert_eq!(
-        recorded.conflicts(&missing),
-        [AccountConflict::Missing { name }]
-    );
+    assert_eq!(recorded.conflicts(&missing), [AccountConflict::Missing { name }]);
 
-    report(
-        &mut catalogue,
-        &[1, 2, 3],
-        &opera("opera", "acct_2", &["acct_1"]),
-    );
+    report(&mut catalogue, &[1, 2, 3], &opera("opera", "acct_2", &["acct_1"]));
     assert_eq!(of_opera(&catalogue), Some(("opera", "acct_2")));
     report(&mut catalogue, &[1, 2, 3], &settings(&[], &["opera"]));
     assert_eq!(of_opera(&catalogue), None);
@@ -181,10 +170,7 @@ fn a_restored_cluster_keeps_the_accounts_until_its_own_nodes_agree() {
         node,
         report: without_house.clone(),
     };
-    assert_eq!(
-        catalogue.apply(&early),
-        Err(CatalogueRejection::NodeUnknown)
-    );
+    assert_eq!(catalogue.apply(&early), Err(CatalogueRejection::NodeUnknown));
     catalogue.apply(&add(1)).expect("a new node");
     assert!(catalogue.reported_settings().eq([(1, None)]));
     report(&mut catalogue, &[1], &without_house);
@@ -207,17 +193,12 @@ fn all_first_accounts_of_an_upgraded_cluster_with_events_may_have_payments() {
     let required = SHARED_SETTINGS;
     let refused = Err(CatalogueRejection::VersionTooLow { required });
     assert_eq!(catalogue.apply(&early), refused);
-    catalogue
-        .apply(&RaiseVersion { to: required })
-        .expect("raised");
+    catalogue.apply(&RaiseVersion { to: required }).expect("raised");
     report(&mut catalogue, &[1, 2, 3], &first);
     let later = settings(&[spare, account("third", "adyen", "Third", &[])], &[]);
     report(&mut catalogue, &[1, 2, 3], &later);
     let has_payments = |name| catalogue.payment_accounts().has_payments(name);
-    assert_eq!(
-        ["default", "spare", "third"].map(has_payments),
-        [true, true, false]
-    );
+    assert_eq!(["default", "spare", "third"].map(has_payments), [true, true, false]);
 }
 
 #[test]
@@ -231,20 +212,13 @@ fn a_shop_goes_live_when_its_last_node_has_live_keys_also_of_another_account() {
         with_keys("acct_1", AccountMode::Test),
         with_keys("acct_1", AccountMode::Live),
     );
-    let mode = |it: &Catalogue| {
-        it.payment_accounts()
-            .of_house(Some(OPERA))
-            .map(|it| it.mode)
-    };
+    let mode = |it: &Catalogue| it.payment_accounts().of_house(Some(OPERA)).map(|it| it.mode);
     let mut catalogue = with_payment();
     let early = ReportSettings {
         node: 1,
         report: test.clone(),
     };
-    assert!(
-        catalogue.apply(&early).is_err(),
-        "earlier releases do not know modes"
-    );
+    assert!(catalogue.apply(&early).is_err(), "earlier releases do not know modes");
 
     let mut catalogue = cluster().at_version(catalogue::version::TEST_PAYMENTS);
     report(&mut catalogue, &[1, 2, 3], &test);
@@ -255,20 +229,11 @@ fn a_shop_goes_live_when_its_last_node_has_live_keys_also_of_another_account() {
     report(&mut catalogue, &[1, 2], &live);
     assert_eq!(mode(&catalogue), Some(AccountMode::Test));
     // A node with the other mode would make payments that have the wrong mark.
-    assert_eq!(
-        catalogue
-            .payment_accounts()
-            .names_in_payments(&live.accounts)[1],
-        None
-    );
+    assert_eq!(catalogue.payment_accounts().names_in_payments(&live.accounts)[1], None);
     let mut front = Catalogue::default();
     front.adopt_cluster(catalogue.cluster_excerpt());
     assert_eq!(mode(&front), Some(AccountMode::Test));
 
-    report(
-        &mut catalogue,
-        &[1, 2, 3],
-        &with_keys("acct_2", AccountMode::Live),
-    );
+    report(&mut catalogue, &[1, 2, 3], &with_keys("acct_2", AccountMode::Live));
     assert_eq!(mode(&catalogue), Some(AccountMode::Live));
 }

@@ -7,9 +7,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cluster::members::{
-    GroupPlacement, NodeRecord, NodeRole, NodeState, Placement, Registry, Zones,
-};
+use cluster::members::{GroupPlacement, NodeRecord, NodeRole, NodeState, Placement, Registry, Zones};
 use cluster::plan::{Step, balance, dry_run, next_steps};
 use proptest::prelude::*;
 

@@ -14,10 +14,7 @@ pub const MAILED: ResaleWatch = ResaleWatch {
 };
 
 pub fn record(watch: ResaleWatch) -> CatalogueCommand {
-    CatalogueCommand::RecordResaleWatch {
-        event: EVENT,
-        watch,
-    }
+    CatalogueCommand::RecordResaleWatch { event: EVENT, watch }
 }
 
 pub fn after(watch: ResaleWatch) -> Catalogue {

@@ -3,8 +3,8 @@
 use catalogue::codec;
 use catalogue::version::SCANNERS;
 use catalogue::{
-    Catalogue, CatalogueCommand, CatalogueRejection, EventDetails, EventRecord, KEYS_MAX, KeyId,
-    KeyRecord, KeyRole, SCANNERS_PER_MEMBER_MAX,
+    Catalogue, CatalogueCommand, CatalogueRejection, EventDetails, EventRecord, KEYS_MAX, KeyId, KeyRecord, KeyRole,
+    SCANNERS_PER_MEMBER_MAX,
 };
 use ledger::{BuyerId, EventId, Money, ShardId, Timestamp, examples};
 
@@ -51,9 +51,7 @@ fn scanner(house: u128, member: Option<u128>, day: u64) -> KeyRecord {
 
 fn create(catalogue: &mut Catalogue, key: usize, record: KeyRecord) -> Option<CatalogueRejection> {
     let (key, record) = (KeyId(key as u64), Box::new(record));
-    catalogue
-        .apply(&CatalogueCommand::CreateKey { key, record })
-        .err()
+    catalogue.apply(&CatalogueCommand::CreateKey { key, record }).err()
 }
 
 #[test]
@@ -81,15 +79,9 @@ fn one_member_leaves_room_for_others_and_a_revoked_scanner_stays_revoked() {
     assert!(restored == catalogue);
 
     // Expired scanners free the share at once, and are deleted a week later.
-    assert_eq!(
-        create(&mut catalogue, max + 3, scanner(1, Some(7), 2)),
-        None
-    );
+    assert_eq!(create(&mut catalogue, max + 3, scanner(1, Some(7), 2)), None);
     assert!(catalogue.key(key).is_some());
-    assert_eq!(
-        create(&mut catalogue, max + 4, scanner(1, Some(7), 9)),
-        None
-    );
+    assert_eq!(create(&mut catalogue, max + 4, scanner(1, Some(7), 9)), None);
     assert_eq!(catalogue.keys().count(), 3);
 }
 
@@ -97,10 +89,7 @@ fn one_member_leaves_room_for_others_and_a_revoked_scanner_stays_revoked() {
 fn below_their_version_scanners_count_as_keys_and_name_no_member() {
     let mut catalogue = catalogue(SCANNERS - 1);
     let too_low = CatalogueRejection::VersionTooLow { required: SCANNERS };
-    assert_eq!(
-        create(&mut catalogue, 0, scanner(1, Some(7), 1)),
-        Some(too_low)
-    );
+    assert_eq!(create(&mut catalogue, 0, scanner(1, Some(7), 1)), Some(too_low));
     for key in 0..KEYS_MAX {
         assert_eq!(create(&mut catalogue, key, scanner(1, None, 1)), None);
     }

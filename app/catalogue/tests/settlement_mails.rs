@@ -49,9 +49,7 @@ fn recipients_keep_their_progress_until_their_last_email() {
     let mut after = |command: CatalogueCommand| {
         catalogue.apply(&command)?;
         let recipients = catalogue.settlement_recipients(SCOPE).iter();
-        Ok(Vec::from_iter(
-            recipients.map(|it| (it.person.0, it.mailed_until.0)),
-        ))
+        Ok(Vec::from_iter(recipients.map(|it| (it.person.0, it.mailed_until.0))))
     };
     assert_eq!(after(mailed(2, 30, false)), Ok(vec![(1, 10), (2, 30)]));
     assert_eq!(after(mailed(2, 20, false)), Ok(vec![(1, 10), (2, 30)]));
@@ -61,10 +59,7 @@ fn recipients_keep_their_progress_until_their_last_email() {
     let conflict = CatalogueRejection::VersionConflict { version: 0 };
     assert_eq!(after(set(&[1, 2], &[4], 50)), Err(conflict));
     for people in [vec![4, 4], Vec::from_iter(0..11)] {
-        assert_eq!(
-            after(set(&[2, 3], &people, 50)),
-            Err(CatalogueRejection::EventInvalid)
-        );
+        assert_eq!(after(set(&[2, 3], &people, 50)), Err(CatalogueRejection::EventInvalid));
     }
     assert_eq!(after(mailed(2, 60, true)), Ok(vec![(3, 40)]));
     assert_eq!(after(mailed(2, 60, true)), Ok(vec![(3, 40)]));

@@ -5,9 +5,8 @@ use catalogue::archive::{ArchiveCommand, Contents};
 use catalogue::blobs::{BlobId, BlobKey};
 use catalogue::version::{HOUSE_SHARES, NEWEST};
 use catalogue::{
-    Capacity, Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, DocumentFile,
-    DocumentFormat, DocumentId, Draft, DraftId, EventDetails, EventRecord, KEY_BOUND_MS,
-    KeyBinding, Piece,
+    Capacity, Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, DocumentFile, DocumentFormat,
+    DocumentId, Draft, DraftId, EventDetails, EventRecord, KEY_BOUND_MS, KeyBinding, Piece,
 };
 use ledger::events::Sale;
 use ledger::{EventId, Money, ShardId, Timestamp, examples};
@@ -89,9 +88,7 @@ fn a_house_gets_seven_eighths_of_what_the_others_have_left() {
             let added = [1, 2, 3].map(|house| {
                 let fits = |number: &u128| {
                     let commands = add(1_000 * house + number, house);
-                    commands
-                        .iter()
-                        .all(|command| catalogue.apply(command).is_ok())
+                    commands.iter().all(|command| catalogue.apply(command).is_ok())
                 };
                 (0..100).take_while(fits).count()
             });
@@ -108,9 +105,7 @@ fn the_translations_of_all_events_share_one_store() {
     };
     let mut catalogue = catalogue(NEWEST, capacity);
     let mut translate = |number: u128, expected: u64, bytes: usize| {
-        catalogue
-            .apply(&event(number, number, None))
-            .expect("it exists");
+        catalogue.apply(&event(number, number, None)).expect("it exists");
         let mut details = EventDetails::default();
         details.translations.push(catalogue::TranslatedText {
             original: " ".repeat(bytes - catalogue::TranslatedText::default().bytes()),
@@ -142,15 +137,11 @@ fn drafts_above_the_share_stay_and_can_be_made_shorter() {
         ..Capacity::default()
     };
     let mut catalogue = catalogue(HOUSE_SHARES - 1, capacity);
-    catalogue
-        .apply(&draft(1, 1, 1, 790))
-        .expect("no shares yet");
+    catalogue.apply(&draft(1, 1, 1, 790)).expect("no shares yet");
     let mut catalogue = catalogue.at_version(HOUSE_SHARES);
     let longer = catalogue.apply(&draft(1, 1, 2, 791));
     assert_eq!(longer, Err(CatalogueRejection::DraftsMax));
-    catalogue
-        .apply(&draft(1, 1, 2, 789))
-        .expect("it is shorter");
+    catalogue.apply(&draft(1, 1, 2, 789)).expect("it is shorter");
 }
 
 #[test]
@@ -187,22 +178,14 @@ fn register(number: u128, format: DocumentFormat, size: u32, owner: u128) -> Cat
         width: 0,
         height: 0,
     };
-    CatalogueCommand::RegisterDocument {
-        document,
-        file,
-        owner,
-    }
+    CatalogueCommand::RegisterDocument { document, file, owner }
 }
 
 #[test]
 fn pictures_do_not_count_towards_the_memory_for_hall_plans() {
     let mut catalogue = catalogue(NEWEST, Capacity::default());
     let mut fill = |format, house: u128, first: u128| {
-        let fits = |number: &u128| {
-            catalogue
-                .apply(&register(*number, format, 4 << 20, house))
-                .is_ok()
-        };
+        let fits = |number: &u128| catalogue.apply(&register(*number, format, 4 << 20, house)).is_ok();
         (first..first + 5_000).take_while(fits).count()
     };
     assert_eq!(fill(DocumentFormat::HallPlan, 1, 0), 48);
@@ -210,10 +193,7 @@ fn pictures_do_not_count_towards_the_memory_for_hall_plans() {
     assert_eq!(fill(DocumentFormat::HallPlan, 2, 20_000), 16);
     let bytes = catalogue.document_usage().bytes;
     assert_eq!((bytes.used, bytes.max), ((6 << 30) + (64 << 20), 8 << 30));
-    assert_eq!(
-        (bytes.house_used, bytes.house_max),
-        (6 << 30, (6 << 30) - (64 << 20))
-    );
+    assert_eq!((bytes.house_used, bytes.house_max), (6 << 30, (6 << 30) - (64 << 20)));
     assert_eq!(catalogue.resident_documents().len(), 64);
 }
 
@@ -235,10 +215,7 @@ fn a_document_of_archived_events_counts_towards_no_cap_and_cannot_be_deleted() {
     for command in [plan(7), event(1, 1, Some(document)), installed, begin] {
         catalogue.apply(&command).expect("a valid command");
     }
-    assert_eq!(
-        catalogue.apply(&plan(8)),
-        Err(CatalogueRejection::DocumentsMax)
-    );
+    assert_eq!(catalogue.apply(&plan(8)), Err(CatalogueRejection::DocumentsMax));
 
     let contents = Box::new(Contents {
         file: BlobId(9),
@@ -273,17 +250,12 @@ fn a_document_of_archived_events_counts_towards_no_cap_and_cannot_be_deleted() {
         CatalogueCommand::DeleteDocument { document },
         CatalogueCommand::ReleaseDocument { document, house },
     ] {
-        assert_eq!(
-            catalogue.apply(&command),
-            Err(CatalogueRejection::DocumentInUse)
-        );
+        assert_eq!(catalogue.apply(&command), Err(CatalogueRejection::DocumentInUse));
     }
     catalogue.apply(&plan(8)).expect("there is room again");
 
     // It counts again as soon as a live event uses it.
-    catalogue
-        .apply(&event(2, 1, Some(document)))
-        .expect("it exists");
+    catalogue.apply(&event(2, 1, Some(document))).expect("it exists");
     assert_eq!(catalogue.document_usage().memory_bytes.used, 40);
     assert!(catalogue.resident_documents().contains(&document));
     assert_eq!(catalogue.violated_invariants(), [""; 0]);
@@ -296,9 +268,7 @@ fn an_idempotency_key_is_bound_until_it_expires_or_its_caller_has_many_newer_one
         idempotency_keys_per_caller: 2,
         ..Capacity::default()
     };
-    let mut catalogue = Catalogue::default()
-        .at_version(NEWEST)
-        .with_capacity(capacity);
+    let mut catalogue = Catalogue::default().at_version(NEWEST).with_capacity(capacity);
     let mut bind = |caller, key, request, at| {
         catalogue.apply(&CatalogueCommand::BindIdempotencyKey(KeyBinding {
             caller,

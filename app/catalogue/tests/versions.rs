@@ -6,15 +6,9 @@
 
 use bytes::Bytes;
 use catalogue::CatalogueCommand::{AddNode, ChangeDetails, FixShards, RaiseVersion};
-use catalogue::codec::{
-    decode_command, decode_outcome, encode_command, encode_outcome, restore, save,
-};
-use catalogue::version::{
-    EVENT_DETAILS, NEWEST, OLDEST, ORDER_QUESTIONS, PREVIOUS_DETAILS, QUESTIONS, RETURNS_END,
-};
-use catalogue::{
-    self, Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, EventDetails,
-};
+use catalogue::codec::{decode_command, decode_outcome, encode_command, encode_outcome, restore, save};
+use catalogue::version::{EVENT_DETAILS, NEWEST, OLDEST, ORDER_QUESTIONS, PREVIOUS_DETAILS, QUESTIONS, RETURNS_END};
+use catalogue::{self, Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, EventDetails};
 use cluster::members::NodeRecord;
 use ledger::{EventId, Timestamp};
 
@@ -95,10 +89,7 @@ fn a_cluster_of_the_oldest_version_writes_what_the_oldest_release_wrote() {
 
 #[test]
 fn the_date_before_a_change_waits_for_nodes_that_store_it() {
-    for (previous, version) in [
-        (None, EVENT_DETAILS),
-        (Some(Timestamp(5)), PREVIOUS_DETAILS),
-    ] {
+    for (previous, version) in [(None, EVENT_DETAILS), (Some(Timestamp(5)), PREVIOUS_DETAILS)] {
         let command = move_event(previous);
         assert_eq!(command.min_version(), version);
         assert_eq!(decode_command(&encode_command(&command)), Ok(command));

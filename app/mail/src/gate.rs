@@ -192,9 +192,9 @@ impl Gate {
     /// Why the server accepts no mails, if it does not. The next accepted mail ends that.
     pub fn refusal(&self) -> Option<Refusal> {
         let state = self.state();
-        let is_closed = state.closed.is_some_and(|(obstacle, _)| {
-            obstacle != Obstacle::Connection || state.tries >= FAILURES_OF_REFUSAL
-        });
+        let is_closed = state
+            .closed
+            .is_some_and(|(obstacle, _)| obstacle != Obstacle::Connection || state.tries >= FAILURES_OF_REFUSAL);
         let is_refusing = is_closed || state.refused_by_server >= FAILURES_OF_REFUSAL;
         let of_mails = state.last_failure.as_ref().filter(|(_, at)| {
             let has_lasted = state.patient_until.is_some_and(|until| *at >= until);
@@ -310,12 +310,10 @@ impl SendPermit<'_> {
                 state.code_time = Some((before * (SMOOTHING - 1) + took) / SMOOTHING);
             }
         }
-        if let MailAnswer::Later { obstacle, reason } | MailAnswer::Refused { obstacle, reason } =
-            answer
+        if let MailAnswer::Later { obstacle, reason } | MailAnswer::Refused { obstacle, reason } = answer
             && !matches!(obstacle, Obstacle::Recipient | Obstacle::Unwritten)
         {
-            let is_first =
-                matches!(answer, MailAnswer::Refused { .. }) && self.lane != Lane::Retries;
+            let is_first = matches!(answer, MailAnswer::Refused { .. }) && self.lane != Lane::Retries;
             state.refused_by_server = state.refused_by_server.saturating_add(u32::from(is_first));
             if is_first && state.patient_until.is_none() {
                 state.patient_until = Some(Instant::now() + REFUSAL_PATIENCE);
@@ -333,9 +331,7 @@ impl SendPermit<'_> {
                 None
             }
             MailAnswer::Undeliverable { .. } => None,
-            MailAnswer::Refused { obstacle, .. } if probes::planted!(RefusalClosesGate) => {
-                Some(*obstacle)
-            }
+            MailAnswer::Refused { obstacle, .. } if probes::planted!(RefusalClosesGate) => Some(*obstacle),
             // The connection, the login and the sender were accepted.
             MailAnswer::Refused { .. } => {
                 state.refused_in_a_row = state.refused_in_a_row.saturating_add(1);
@@ -446,9 +442,7 @@ mod tests {
         let gate = Gate::new(MailLimits::default());
         let refuse = async |lane, obstacle| {
             let reason = "554 Message rejected".to_owned();
-            gate.pass(lane)
-                .await
-                .report(&MailAnswer::Refused { obstacle, reason });
+            gate.pass(lane).await.report(&MailAnswer::Refused { obstacle, reason });
             gate.refusal().map(|it| it.reply)
         };
         for _ in 0..FAILURES_OF_REFUSAL {
@@ -462,9 +456,7 @@ mod tests {
         assert_eq!(reply.as_deref(), Some("554 Message rejected"));
         gate.pass(Lane::Codes).await.report(&MailAnswer::Sent);
         assert_eq!(gate.refusal(), None);
-        gate.pass(Lane::Codes)
-            .await
-            .report(&later(Obstacle::Sender));
+        gate.pass(Lane::Codes).await.report(&later(Obstacle::Sender));
         assert_eq!(gate.refusal().map(|it| it.obstacle), Some(Obstacle::Sender));
     }
 
@@ -473,9 +465,7 @@ mod tests {
         let gate = Gate::new(MailLimits::default());
         let refuse = async |lane| {
             let (obstacle, reason) = (Obstacle::Refused, "550 5.4.5 Daily limit".to_owned());
-            gate.pass(lane)
-                .await
-                .report(&MailAnswer::Refused { obstacle, reason });
+            gate.pass(lane).await.report(&MailAnswer::Refused { obstacle, reason });
             gate.refusal().is_some()
         };
         assert!(!refuse(Lane::Codes).await);

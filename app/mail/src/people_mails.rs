@@ -32,8 +32,7 @@ impl MailSource for PeopleMails {
     fn due(&self, max: usize, is_wanted: &dyn Fn(&u64) -> bool) -> DueMails<u64> {
         read_people(&*self.backend, |people, freshness| {
             let queues = people.mail_queues().map(|queue| queue.filter(is_wanted));
-            let codes =
-                [CodePriority::Ordinary, CodePriority::Last].map(|it| people.codes_waiting(it));
+            let codes = [CodePriority::Ordinary, CodePriority::Last].map(|it| people.codes_waiting(it));
             DueMails {
                 ids: take_turns(&*self.backend, queues).take(max).collect(),
                 waiting: people.mails_waiting() - codes.iter().sum::<usize>(),
@@ -55,9 +54,7 @@ impl MailSource for PeopleMails {
         match Queued::open(&self.secrets, &mail.content) {
             Some(Queued::Message(message)) => ready(Ok(*message)),
             Some(Queued::Text(text)) => ready(Ok(self.tickets.with_letterhead(*text))),
-            Some(Queued::Tickets { order, reason }) => {
-                self.tickets.tickets(order, mail.person, reason)
-            }
+            Some(Queued::Tickets { order, reason }) => self.tickets.tickets(order, mail.person, reason),
             None => {
                 let why = "it was encrypted with another `secret`";
                 ready(Err(NoMessage::NotNow(why.to_owned())))
@@ -79,10 +76,7 @@ impl MailSource for PeopleMails {
 }
 
 /// [`MailSource::record`] for mails in the outbox.
-pub fn finish_mails(
-    backend: &dyn Backend,
-    finished: Vec<(u64, bool)>,
-) -> BoxFuture<'_, Result<(), BackendError>> {
+pub fn finish_mails(backend: &dyn Backend, finished: Vec<(u64, bool)>) -> BoxFuture<'_, Result<(), BackendError>> {
     let numbers = finished.into_iter().map(|(number, _)| number).collect();
     let command = PeopleCommand::FinishMails { numbers };
     let recorded = backend.propose_people(None, command, RECORD_DEADLINE);

@@ -76,12 +76,8 @@ pub trait TicketWriter: Send + Sync + 'static {
     ///
     /// # Errors
     /// Why there is nothing to send.
-    fn tickets(
-        &self,
-        order: OrderId,
-        holder: BuyerId,
-        reason: MailReason,
-    ) -> BoxFuture<'_, Result<Message, NoMessage>>;
+    fn tickets(&self, order: OrderId, holder: BuyerId, reason: MailReason)
+    -> BoxFuture<'_, Result<Message, NoMessage>>;
 
     fn with_letterhead(&self, text: EventText) -> Message;
 }
@@ -93,12 +89,7 @@ impl Queued {
     }
 
     /// The same for any `reason` of [`Self::Tickets`].
-    pub fn seal_about(
-        order: OrderId,
-        reason: MailReason,
-        secrets: &PeopleSecrets,
-        random: [u8; 12],
-    ) -> Bytes {
+    pub fn seal_about(order: OrderId, reason: MailReason, secrets: &PeopleSecrets, random: [u8; 12]) -> Bytes {
         let content = TicketsOf {
             tickets_of: text::id(order.0),
             has_changed: reason != MailReason::Tickets,
@@ -139,11 +130,7 @@ mod tests {
         let sealed = Queued::seal_tickets(order, &secrets, [1; 12]);
         for given in [MailReason::Tickets, MailReason::Change, MailReason::Move] {
             let sealed = Queued::seal_about(order, given, &secrets, [1; 12]);
-            let Some(Queued::Tickets {
-                order: known,
-                reason,
-            }) = Queued::open(&secrets, &sealed)
-            else {
+            let Some(Queued::Tickets { order: known, reason }) = Queued::open(&secrets, &sealed) else {
                 panic!("tickets of an order");
             };
             assert_eq!((known, reason), (order, given));

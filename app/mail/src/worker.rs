@@ -136,8 +136,7 @@ pub async fn serve_mails<S: MailSource>(
                 Some(_) => 0,
                 None => {
                     let met = progress.values().filter_map(Progress::obstacle);
-                    met.filter(|met| *met == obstacle).count()
-                        + blocked_retries(&retries, obstacle, gate.is_refusing())
+                    met.filter(|met| *met == obstacle).count() + blocked_retries(&retries, obstacle, gate.is_refusing())
                 }
             };
             metrics.set(Some((due.waiting, Obstacle::ALL.map(blocked))));
@@ -175,9 +174,7 @@ pub async fn serve_mails<S: MailSource>(
             .chain(retries.next_at())
             .chain((!finished.is_empty()).then_some(next_record))
             .chain(is_pausing.then_some(next_search));
-        let wake = ends
-            .filter(|end| *end > now)
-            .fold(now + LOOK_EVERY, Instant::min);
+        let wake = ends.filter(|end| *end > now).fold(now + LOOK_EVERY, Instant::min);
         tokio::select! {
             biased;
             Some((results, is_recorded)) = recording.next(), if !recording.is_empty() => {
@@ -229,11 +226,7 @@ pub async fn serve_mails<S: MailSource>(
 }
 
 /// Removes the retries beyond [`MailSource::retries_max`], and returns those that have to be recorded as undeliverable.
-fn evict_excess<S: MailSource>(
-    source: &S,
-    retries: &mut Retries<S::Id>,
-    metrics: &MailMetrics,
-) -> Vec<S::Id> {
+fn evict_excess<S: MailSource>(source: &S, retries: &mut Retries<S::Id>, metrics: &MailMetrics) -> Vec<S::Id> {
     let excess = match retries.count() {
         0 => 0,
         count => count.saturating_sub(source.retries_max()),
@@ -249,11 +242,7 @@ fn evict_excess<S: MailSource>(
 
 /// The retries that the metrics count under `cause`. A reply that blames the server or the account raises an urgent alert, so it is
 /// believed only while the server `is_refusing` all mails, and counts as [`Obstacle::Refused`] otherwise.
-fn blocked_retries<Id: Copy + Eq + Hash>(
-    retries: &Retries<Id>,
-    cause: Obstacle,
-    is_refusing: bool,
-) -> usize {
+fn blocked_retries<Id: Copy + Eq + Hash>(retries: &Retries<Id>, cause: Obstacle, is_refusing: bool) -> usize {
     let cause_of = |met: Obstacle| {
         if met.concerns_all() && !is_refusing {
             Obstacle::Refused
@@ -261,9 +250,7 @@ fn blocked_retries<Id: Copy + Eq + Hash>(
             met
         }
     };
-    let counted = Obstacle::ALL
-        .into_iter()
-        .filter(|met| cause_of(*met) == cause);
+    let counted = Obstacle::ALL.into_iter().filter(|met| cause_of(*met) == cause);
     counted.map(|met| retries.count_with(met)).sum()
 }
 
@@ -316,10 +303,7 @@ async fn send<'a, S: MailSource>(
 }
 
 /// Returns the results, and whether all of them are in the log.
-async fn record<S: MailSource>(
-    source: &S,
-    results: Vec<(S::Id, bool)>,
-) -> (Vec<(S::Id, bool)>, bool) {
+async fn record<S: MailSource>(source: &S, results: Vec<(S::Id, bool)>) -> (Vec<(S::Id, bool)>, bool) {
     let Err(error) = source.record(results.clone()).await else {
         return (results, true);
     };

@@ -121,17 +121,11 @@ async fn others_read_what_we_send() {
         assert_eq!(answer, MailAnswer::Sent, "{url}");
         let read = server.next();
         let sender = "tickets@xn--bcher-kva.example";
-        assert_eq!(
-            read["envelope"],
-            json!([sender, "ann@xn--mnchen-3ya.example"])
-        );
+        assert_eq!(read["envelope"], json!([sender, "ann@xn--mnchen-3ya.example"]));
         assert_eq!(read["hello"], "xn--bcher-kva.example");
         assert_eq!(read["sender"], json!(["Müller, Söhne & \"Co.\"", sender]));
         let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
-        assert_eq!(
-            words(read["subject"].as_str().expect("text")),
-            words(&subject)
-        );
+        assert_eq!(words(read["subject"].as_str().expect("text")), words(&subject));
         assert_eq!(read["id"], format!("<{id}@xn--bcher-kva.example>"));
         let age = read["age_s"].as_f64().expect("a number");
         assert!(age.abs() < 60.0, "{read}");
@@ -140,23 +134,14 @@ async fn others_read_what_we_send() {
         let files = json!([["Karten für \"Ann\", Müller.pdf", "application/pdf"]]);
         assert_eq!(read["files"], files);
         assert_eq!(read["pictures"], json!(["<ticket-1>"]));
-        assert_eq!(
-            (&read["defects"], &read["is_ascii"]),
-            (&json!([]), &json!(true))
-        );
+        assert_eq!((&read["defects"], &read["is_ascii"]), (&json!([]), &json!(true)));
         // RFC 5322 §2.1.1.
-        assert!(
-            read["line_max"].as_u64().is_some_and(|max| max <= 998),
-            "{read}"
-        );
+        assert!(read["line_max"].as_u64().is_some_and(|max| max <= 998), "{read}");
         let headers = read["headers"].as_array().expect("a list");
         assert!(!headers.contains(&json!("Bcc")), "{read}");
 
         // Without the private authority, neither password nor mail are sent.
         let refused = open(None).send(id, &message).await;
-        assert!(
-            matches!(refused, MailAnswer::Later { .. }),
-            "{url}: {refused:?}"
-        );
+        assert!(matches!(refused, MailAnswer::Later { .. }), "{url}: {refused:?}");
     }
 }

@@ -43,12 +43,7 @@ pub struct AttemptName {
 ///
 /// The key is a hash, followed by the attempt's number and the time at which the order was opened, all in hexadecimal. Keys of earlier
 /// releases consist of the hash alone.
-pub fn payment_key(
-    cluster: &str,
-    order: OrderId,
-    step: PaymentStep,
-    attempt: AttemptName,
-) -> String {
+pub fn payment_key(cluster: &str, order: OrderId, step: PaymentStep, attempt: AttemptName) -> String {
     let AttemptName { number, opened_s } = attempt;
     let is_legacy = opened_s == 0 && number <= PAYMENT_ATTEMPTS_MAX;
     let mut hash = Sha256::new();
@@ -133,10 +128,7 @@ pub(crate) fn request_of_key(key: &str) -> u64 {
 pub fn attempt_of_key(cluster: &str, order: OrderId, key: &str) -> Option<AttemptName> {
     let key = key.split('.').next().unwrap_or_default();
     let named = key.get(HASH_DIGITS..).and_then(name_in_key);
-    let legacy = (0..=PAYMENT_ATTEMPTS_MAX).map(|number| AttemptName {
-        number,
-        opened_s: 0,
-    });
+    let legacy = (0..=PAYMENT_ATTEMPTS_MAX).map(|number| AttemptName { number, opened_s: 0 });
     let belongs = |attempt: &AttemptName| {
         let mut steps = STEPS.iter();
         steps.any(|&step| payment_key(cluster, order, step, *attempt) == key)
@@ -195,14 +187,7 @@ mod tests {
         };
         let key = |due: &PaymentDue| {
             let number = due.attempt;
-            call_key(
-                "c",
-                due,
-                AttemptName {
-                    number,
-                    opened_s: 9,
-                },
-            )
+            call_key("c", due, AttemptName { number, opened_s: 9 })
         };
         let refunds = [
             due(PlaceMask(0b01), 0, 64, "a"),
@@ -237,10 +222,7 @@ mod tests {
     /// upgrade could charge the buyer twice.
     #[test]
     fn a_key_of_an_earlier_release_is_derived_as_before() {
-        let attempt = AttemptName {
-            number: 1,
-            opened_s: 0,
-        };
+        let attempt = AttemptName { number: 1, opened_s: 0 };
         let key = payment_key("c", OrderId(7), PaymentStep::Authorize, attempt);
         assert_eq!(key, "741b29c1996b91c3a8d5ec5710c762a41b7f2a1c");
     }

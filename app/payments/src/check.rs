@@ -31,11 +31,7 @@ pub struct Finding {
 impl Finding {
     pub fn new(verdict: Verdict, subject: &'static str, text: impl Into<String>) -> Self {
         let text = text.into();
-        Self {
-            verdict,
-            subject,
-            text,
-        }
+        Self { verdict, subject, text }
     }
 }
 

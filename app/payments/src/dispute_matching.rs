@@ -18,12 +18,7 @@ type Rule<'a> = &'a dyn Fn(&Dispute, &RecordedDispute) -> bool;
 
 /// Converts the id under which the ledger has recorded a dispute into the form in which a settlement report states it.
 fn listed_id(known: &RecordedDispute) -> &str {
-    known
-        .id
-        .as_str()
-        .split(['@', '#'])
-        .next()
-        .unwrap_or_default()
+    known.id.as_str().split(['@', '#']).next().unwrap_or_default()
 }
 
 /// Selects the ledger's dispute records that can be matched with the disputes that the provider lists. Two kinds of records are omitted:
@@ -42,25 +37,18 @@ fn latest(recorded: &[RecordedDispute]) -> Vec<&RecordedDispute> {
 
 /// Matches the disputes that the provider lists for the payment `reference` with those in the ledger, so that none is recorded twice.
 /// Returns the listed disputes, each with the id under which the ledger has recorded it or will record it.
-pub fn match_disputes(
-    reference: &PaymentRef,
-    listed: &[Dispute],
-    recorded: &[RecordedDispute],
-) -> Vec<Dispute> {
+pub fn match_disputes(reference: &PaymentRef, listed: &[Dispute], recorded: &[RecordedDispute]) -> Vec<Dispute> {
     let payment = reference.id();
     let prefix = format!("{payment}.");
     let is_substitute = |id: &str| id.starts_with(&prefix);
     let has_same_id = |new: &Dispute, known: &RecordedDispute| new.id == listed_id(known);
-    let is_same =
-        |new: &Dispute, known: &RecordedDispute| has_same_id(new, known) && !is_substitute(&new.id);
+    let is_same = |new: &Dispute, known: &RecordedDispute| has_same_id(new, known) && !is_substitute(&new.id);
     let may_be_same = |new: &Dispute, known: &RecordedDispute| {
         // A bounce has the id of its payment.
         let ids = [new.id.as_str(), listed_id(known)].map(PaymentRef::id_in);
         !ids.contains(&payment) && ids.into_iter().any(is_substitute) && new.amount == known.amount
     };
-    let is_alike = |new: &Dispute, known: &RecordedDispute| {
-        may_be_same(new, known) && new.status == known.status
-    };
+    let is_alike = |new: &Dispute, known: &RecordedDispute| may_be_same(new, known) && new.status == known.status;
     // The last rule is for a substitute whose amount a partial reversal has changed.
     let rules: [Rule<'_>; 4] = [&is_same, &is_alike, &may_be_same, &has_same_id];
     let mut left = latest(recorded);
@@ -71,10 +59,7 @@ pub fn match_disputes(
             *id = found.map(|at| left.remove(at).id.as_str());
         }
     }
-    let mut taken: Vec<String> = recorded
-        .iter()
-        .map(|it| it.id.as_str().to_owned())
-        .collect();
+    let mut taken: Vec<String> = recorded.iter().map(|it| it.id.as_str().to_owned()).collect();
     let mut matched = listed.to_vec();
     for (new, id) in matched.iter_mut().zip(ids) {
         if let Some(id) = id {
@@ -109,17 +94,15 @@ mod tests {
             amount: ledger::Money(amount),
             reason: String::new(),
         });
-        let recorded = recorded
-            .iter()
-            .map(|&(id, status, amount)| RecordedDispute {
-                id: id.into(),
-                status,
-                amount: Money(amount),
-                reason: "".into(),
-                at: Timestamp(0),
-                reports: 1,
-                transfer_clerk: None,
-            });
+        let recorded = recorded.iter().map(|&(id, status, amount)| RecordedDispute {
+            id: id.into(),
+            status,
+            amount: Money(amount),
+            reason: "".into(),
+            at: Timestamp(0),
+            reports: 1,
+            transfer_clerk: None,
+        });
         let (listed, recorded) = (Vec::from_iter(listed), Vec::from_iter(recorded));
         let matched = match_disputes(&"account:eu:P".into(), &listed, &recorded);
         Vec::from_iter(matched.into_iter().map(|it| it.id)).join(" ")

@@ -10,9 +10,9 @@ use ledger::{BuyerId, Money, Timestamp};
 
 use crate::check::check_answer;
 use crate::{
-    AccountMode, Dispute, DisputeNotice, Finding, KeyCheck, Payer, PaymentOrigin, PaymentReading,
-    ProviderEvent, ProviderPayment, ProviderRefund, ProviderState, RefundNotice, RegisteredWebhook,
-    Replace, ResultNotice, Settlement, SuspensionNotice, WebhookError,
+    AccountMode, Dispute, DisputeNotice, Finding, KeyCheck, Payer, PaymentOrigin, PaymentReading, ProviderEvent,
+    ProviderPayment, ProviderRefund, ProviderState, RefundNotice, RegisteredWebhook, Replace, ResultNotice, Settlement,
+    SuspensionNotice, WebhookError,
 };
 
 /// One call to a provider about one payment.
@@ -83,10 +83,7 @@ pub enum GatewayAnswer {
     /// The step was certainly not carried out, and repeating it with the same key will not carry it out.
     Refused { reason: String },
     /// Only for authorizations: the payment continues after the buyer has confirmed it at `url`.
-    BuyerMustAct {
-        reference: PaymentRef,
-        url: ActionUrl,
-    },
+    BuyerMustAct { reference: PaymentRef, url: ActionUrl },
     /// The provider has accepted the request, such as a capture or a refund, and will carry it out later. It reports the result with a
     /// webhook.
     Accepted { reference: PaymentRef },
@@ -359,11 +356,7 @@ pub trait PaymentGateway: Send + Sync + 'static {
 
     /// Converts `proof`, the data that the buyer's browser brought back from the provider's page, into the text that is passed to
     /// [`Self::resume`]. Returns `None` if the buyer has not completed the provider's page.
-    fn read_proof<'a>(
-        &'a self,
-        reference: &'a str,
-        proof: &'a str,
-    ) -> BoxFuture<'a, Option<String>> {
+    fn read_proof<'a>(&'a self, reference: &'a str, proof: &'a str) -> BoxFuture<'a, Option<String>> {
         let _ = reference;
         std::future::ready(Some(proof.to_owned())).boxed()
     }
@@ -403,10 +396,7 @@ pub trait PaymentGateway: Send + Sync + 'static {
     ///
     /// # Errors
     /// Why the provider did not answer.
-    fn origin_of<'a>(
-        &'a self,
-        reference: &'a str,
-    ) -> BoxFuture<'a, Result<Option<PaymentOrigin>, String>> {
+    fn origin_of<'a>(&'a self, reference: &'a str) -> BoxFuture<'a, Result<Option<PaymentOrigin>, String>> {
         let _ = reference;
         std::future::ready(Ok(None)).boxed()
     }
@@ -416,10 +406,7 @@ pub trait PaymentGateway: Send + Sync + 'static {
     ///
     /// # Errors
     /// The provider did not answer.
-    fn current_dispute<'a>(
-        &'a self,
-        notice: &'a DisputeNotice,
-    ) -> BoxFuture<'a, Result<Dispute, String>> {
+    fn current_dispute<'a>(&'a self, notice: &'a DisputeNotice) -> BoxFuture<'a, Result<Dispute, String>> {
         std::future::ready(Ok(notice.dispute.clone())).boxed()
     }
 
@@ -427,11 +414,7 @@ pub trait PaymentGateway: Send + Sync + 'static {
     ///
     /// # Errors
     /// The provider did not answer, or not completely.
-    fn read_payment<'a>(
-        &'a self,
-        order: &'a str,
-        reference: &'a str,
-    ) -> BoxFuture<'a, Result<PaymentReading, String>> {
+    fn read_payment<'a>(&'a self, order: &'a str, reference: &'a str) -> BoxFuture<'a, Result<PaymentReading, String>> {
         let _ = (order, reference);
         let why = format!("payments cannot be read at {}", self.name());
         std::future::ready(Err(why)).boxed()
@@ -451,32 +434,21 @@ pub trait PaymentGateway: Send + Sync + 'static {
     ///
     /// # Errors
     /// Why the provider did not answer.
-    fn list<'a>(
-        &'a self,
-        since: Timestamp,
-        after: Option<&'a str>,
-    ) -> BoxFuture<'a, Result<PaymentPage, String>>;
+    fn list<'a>(&'a self, since: Timestamp, after: Option<&'a str>) -> BoxFuture<'a, Result<PaymentPage, String>>;
 
     /// Lists the account's failed refunds, unless [`ListedPayment::settlement`] has them. `after` is [`FailurePage::next`] of the page
     /// before.
     ///
     /// # Errors
     /// Why the provider did not answer.
-    fn list_failed_refunds<'a>(
-        &'a self,
-        after: Option<&'a str>,
-    ) -> BoxFuture<'a, Result<FailurePage, String>> {
+    fn list_failed_refunds<'a>(&'a self, after: Option<&'a str>) -> BoxFuture<'a, Result<FailurePage, String>> {
         let _ = after;
         std::future::ready(Ok(FailurePage::default())).boxed()
     }
 
     /// Checks whether a sale in these currencies (ISO 4217) would work. An empty list stands for the account's currency. The check changes
     /// nothing at the provider that costs money or stays visible.
-    fn check<'a>(
-        &'a self,
-        currencies: &'a [String],
-        now: Timestamp,
-    ) -> BoxFuture<'a, Vec<Finding>> {
+    fn check<'a>(&'a self, currencies: &'a [String], now: Timestamp) -> BoxFuture<'a, Vec<Finding>> {
         let _ = (currencies, now);
         check_answer(self)
     }
@@ -489,10 +461,7 @@ pub trait PaymentGateway: Send + Sync + 'static {
 
     /// Creates the shop's webhook at the provider, and deletes those that Usher has created for the same address before. Only the secret
     /// of the latest call is valid.
-    fn register_webhook(
-        &self,
-        _: Replace,
-    ) -> BoxFuture<'_, Result<RegisteredWebhook, WebhookError>> {
+    fn register_webhook(&self, _: Replace) -> BoxFuture<'_, Result<RegisteredWebhook, WebhookError>> {
         let why = format!("Usher cannot create webhooks at {}", self.name());
         std::future::ready(Err(WebhookError::Failed(why))).boxed()
     }

@@ -66,13 +66,11 @@ pub use check::{Finding, KeyCheck, RegisteredWebhook, Replace, Verdict, WebhookE
 pub use dispute::{Dispute, DisputeNotice, PaymentOrigin};
 pub use dispute_matching::match_disputes;
 pub use events::{
-    MovementHistory, REPETITION_PERIOD, RecordedRefund, RefundChange, Resolution, SUMMED_REFUNDS,
-    refunded_sum,
+    MovementHistory, REPETITION_PERIOD, RecordedRefund, RefundChange, Resolution, SUMMED_REFUNDS, refunded_sum,
 };
 pub use gateway::{
-    Checkout, FailurePage, Fee, GatewayAnswer, GatewayTerms, ListedPayment, LookUp, NotPayable,
-    Notice, NoticeError, NoticeRequest, Offer, PaymentCall, PaymentForm, PaymentGateway,
-    PaymentNotice, PaymentPage, Purchase,
+    Checkout, FailurePage, Fee, GatewayAnswer, GatewayTerms, ListedPayment, LookUp, NotPayable, Notice, NoticeError,
+    NoticeRequest, Offer, PaymentCall, PaymentForm, PaymentGateway, PaymentNotice, PaymentPage, Purchase,
 };
 pub use metrics::PaymentMetrics;
 pub use no_provider::NoProvider;

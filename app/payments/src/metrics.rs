@@ -84,9 +84,7 @@ impl PaymentMetrics {
     /// `outcome` labels its result.
     pub fn count_call(&self, step: &'static str, outcome: &'static str) {
         self.unknown_calls.inc_by(u64::from(outcome == "unknown"));
-        self.calls
-            .get_or_create(&CallLabels { step, outcome })
-            .inc();
+        self.calls.get_or_create(&CallLabels { step, outcome }).inc();
     }
 
     /// Registers `payment_calls`, `payment_call_duration_seconds`, `payment_webhooks_refused` and `payment_alarms`.

@@ -10,8 +10,8 @@ use futures::future::BoxFuture;
 use ledger::Timestamp;
 
 use crate::{
-    Checkout, Finding, GatewayAnswer, GatewayTerms, LookUp, NotPayable, Notice, NoticeError,
-    NoticeRequest, Offer, PaymentCall, PaymentGateway, PaymentPage, Purchase, Verdict,
+    Checkout, Finding, GatewayAnswer, GatewayTerms, LookUp, NotPayable, Notice, NoticeError, NoticeRequest, Offer,
+    PaymentCall, PaymentGateway, PaymentPage, Purchase, Verdict,
 };
 
 pub struct NoProvider;
@@ -53,16 +53,13 @@ impl PaymentGateway for NoProvider {
         Err(NoticeError::invalid(None, "there is no payment provider"))
     }
 
-    fn list<'a>(
-        &'a self,
-        _: Timestamp,
-        _: Option<&'a str>,
-    ) -> BoxFuture<'a, Result<PaymentPage, String>> {
+    fn list<'a>(&'a self, _: Timestamp, _: Option<&'a str>) -> BoxFuture<'a, Result<PaymentPage, String>> {
         Box::pin(ready(Ok(PaymentPage::default())))
     }
 
     fn check<'a>(&'a self, _: &'a [String], _: Timestamp) -> BoxFuture<'a, Vec<Finding>> {
-        let text = "none is set up, so buyers cannot pay online. Run `usher payments connect`, or change payments.gateway";
+        let text =
+            "none is set up, so buyers cannot pay online. Run `usher payments connect`, or change payments.gateway";
         let finding = Finding::new(Verdict::Warning, "provider", text);
         Box::pin(ready(vec![finding]))
     }

@@ -1,15 +1,10 @@
 //! Refunds as a provider states them, and their translation into reports for the ledger (ADR 0152).
 
-use ledger::payments::{
-    Claim, ClaimTry, PaymentRef, PaymentStep, Purpose, RefundError, RefundStatus, ReportedRefund,
-};
+use ledger::payments::{Claim, ClaimTry, PaymentRef, PaymentStep, Purpose, RefundError, RefundStatus, ReportedRefund};
 use ledger::{Money, OrderId, PlaceMask, Timestamp};
 
 use crate::call_key::request_of_key;
-use crate::{
-    AttemptName, Dispute, GatewayAnswer, RefundFailure, attempt_of_key, failures_of_key,
-    payment_key,
-};
+use crate::{AttemptName, Dispute, GatewayAnswer, RefundFailure, attempt_of_key, failures_of_key, payment_key};
 
 /// The names under which providers store the purposes of claims, so they must not change.
 const PURPOSES: [(Purpose, &str); 4] = [
@@ -102,9 +97,7 @@ impl ProviderRefund {
             }),
             request: name.map(|_| request_of_key(&self.key)),
             claim: name.and_then(|_| parse_claim(&self.claim)),
-            failure: name
-                .filter(|_| self.status == RefundStatus::Failed)
-                .map(error),
+            failure: name.filter(|_| self.status == RefundStatus::Failed).map(error),
             at: Some(self.created_at).filter(|it| it.0 > 0),
             ..ReportedRefund::new(&*self.id, self.amount, self.status)
         }

@@ -43,22 +43,16 @@ mod tests {
         for member in members.split('"').skip(1).step_by(2) {
             sources(&root.join(member).join("src"), &mut files);
         }
-        let own = [
-            "app/payments/src/stripe",
-            "app/payments/src/tests",
-            "cli/src/serve",
-        ];
+        let own = ["app/payments/src/stripe", "app/payments/src/tests", "cli/src/serve"];
         let own = own.map(|folder| root.join(folder));
         files.retain(|path| {
             let text = read_to_string(path).unwrap_or_default();
             let code = text.split("mod tests {").next().unwrap_or_default();
             let names = ["mod stripe;", "stripe::", "\"stripe\""];
-            !own.iter().any(|own| path.starts_with(own))
-                && names.iter().any(|name| code.contains(name))
+            !own.iter().any(|own| path.starts_with(own)) && names.iter().any(|name| code.contains(name))
         });
         files.sort();
-        let expected =
-            ["lib.rs", "providers.rs"].map(|name| root.join("app/payments/src").join(name));
+        let expected = ["lib.rs", "providers.rs"].map(|name| root.join("app/payments/src").join(name));
         assert_eq!(files, expected);
     }
 }

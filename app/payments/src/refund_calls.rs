@@ -7,8 +7,7 @@
 
 use catalogue::backend::{NoReplica, read};
 use ledger::payments::{
-    AttemptKey, ClaimTry, PaymentDue, RecordRefunds, Refund, RefundError, RefundStatus,
-    ReportedRefund,
+    AttemptKey, ClaimTry, PaymentDue, RecordRefunds, Refund, RefundError, RefundStatus, ReportedRefund,
 };
 use ledger::{Command, Timestamp};
 
@@ -37,11 +36,7 @@ fn report_of(due: &PaymentDue, id: &str, status: RefundStatus) -> ReportedRefund
 }
 
 impl Worker<'_> {
-    pub(crate) async fn refund_claim(
-        self,
-        due: &PaymentDue,
-        call: &PaymentCall,
-    ) -> Result<Sent, NoReplica> {
+    pub(crate) async fn refund_claim(self, due: &PaymentDue, call: &PaymentCall) -> Result<Sent, NoReplica> {
         let (order, attempt) = (due.order, due.attempt);
         self.metrics.progress.begin();
         if !probes::planted!(RefundWithoutCheck) && !(self.may_refund)(order).await {
@@ -62,8 +57,7 @@ impl Worker<'_> {
             let index = self.record_refund(due, unknown).await;
             // A report may have covered the claim before this entry.
             let is_noted = read(self.backend, self.shard, |ledger, _| {
-                ledger.refund_of_claim(key).is_some()
-                    && ledger.payment_due(key).as_ref() == Some(due)
+                ledger.refund_of_claim(key).is_some() && ledger.payment_due(key).as_ref() == Some(due)
             })?;
             if !is_noted {
                 return Ok(Sent::Recorded(index));
@@ -94,13 +88,8 @@ impl Worker<'_> {
         let age = |at: Timestamp| u128::from(now.max(call.now).since_ms(at));
         if let Some(known) = known.filter(|it| it.status.is_live()) {
             // A restore can lose a webhook that the provider does not repeat.
-            let is_done = !terms.can_look_up
-                && u128::from(now.since_ms(known.at)) > WEBHOOK_WITHIN.as_millis();
-            let status = if is_done {
-                RefundStatus::Succeeded
-            } else {
-                known.status
-            };
+            let is_done = !terms.can_look_up && u128::from(now.since_ms(known.at)) > WEBHOOK_WITHIN.as_millis();
+            let status = if is_done { RefundStatus::Succeeded } else { known.status };
             return Ok(Some(report_of(due, known.id.as_str(), status)));
         }
         // An earlier release has noted only that its call had no answer.

@@ -47,8 +47,7 @@ const FINAL_REASONS: [&str; 4] = [
 /// Whether a refund has failed because the provider's account has too little money, so that it can succeed after a top-up. `reason` is the
 /// stored failure reason: Usher's code, or Adyen's own text if release 0.5 has stored it.
 pub fn lacks_funds(reason: &str) -> bool {
-    matches!(reason, NO_FUNDS | "balance_insufficient")
-        || reason.to_lowercase().contains(NO_FUNDS_TEXT)
+    matches!(reason, NO_FUNDS | "balance_insufficient") || reason.to_lowercase().contains(NO_FUNDS_TEXT)
 }
 
 /// Converts Adyen's text about a refund that was refused, or has failed for good, into the failure reason that the ledger stores.
@@ -99,9 +98,7 @@ impl RefundFailure {
                 attempt: number,
                 opened_s,
                 failures: self.failures,
-                result: PaymentResult::Refused {
-                    reason: self.reason,
-                },
+                result: PaymentResult::Refused { reason: self.reason },
             }
         }
     }
@@ -142,9 +139,7 @@ mod tests {
         let stored_before = format!("{REFUND_REJECTED}{text}");
         let reasons = ["insufficient_funds", "balance_insufficient", &stored_before];
         assert!(reasons.into_iter().all(lacks_funds));
-        assert!(!lacks_funds(&reason_of_text(
-            "Insufficient balance on payment"
-        )));
+        assert!(!lacks_funds(&reason_of_text("Insufficient balance on payment")));
     }
 
     #[test]
@@ -152,10 +147,7 @@ mod tests {
         let is_abandoned = |reason: &str, failures, opened_s, days: u64| {
             let failure = RefundFailure {
                 order: OrderId(7),
-                attempt: AttemptName {
-                    number: 1,
-                    opened_s,
-                },
+                attempt: AttemptName { number: 1, opened_s },
                 failures,
                 reason: reason.to_owned(),
                 is_disputed: failures == 3,

@@ -32,13 +32,7 @@ impl ResultNotice {
     /// `drops` is set only if the order was found neither in the ledger nor in the archive. It is the number of events that the shard had
     /// archived, read before the search of the archive. The ledger uses it to detect that the order may have been archived during the
     /// search (see [`Command::RecordLatePayment`]).
-    pub fn command(
-        &self,
-        ledger: &Ledger,
-        order: OrderId,
-        name: AttemptName,
-        drops: Option<u64>,
-    ) -> Option<Command> {
+    pub fn command(&self, ledger: &Ledger, order: OrderId, name: AttemptName, drops: Option<u64>) -> Option<Command> {
         let (step, attempt, opened_s) = (self.step, name.number, Some(name.opened_s));
         let result = match self.failure.clone() {
             Some(reason) => PaymentResult::Refused { reason },

@@ -21,10 +21,9 @@ use crate::model::{Payment, Refund};
 use crate::settings::Provider;
 use crate::transport::Transport;
 use crate::{
-    Checkout, Dispute, DisputeNotice, Fee, Finding, GatewayAnswer, GatewayTerms, ListedPayment,
-    LookUp, Notice, NoticeError, NoticeRequest, PaymentCall, PaymentGateway, PaymentPage,
-    PaymentReading, ProviderPayment, ProviderRefund, ProviderSettings, ProviderState, SettingError,
-    Verdict, read_sandbox_webhook, step_name,
+    Checkout, Dispute, DisputeNotice, Fee, Finding, GatewayAnswer, GatewayTerms, ListedPayment, LookUp, Notice,
+    NoticeError, NoticeRequest, PaymentCall, PaymentGateway, PaymentPage, PaymentReading, ProviderPayment,
+    ProviderRefund, ProviderSettings, ProviderState, SettingError, Verdict, read_sandbox_webhook, step_name,
 };
 
 pub(crate) const PROVIDER: Provider = Provider {
@@ -65,10 +64,7 @@ fn open(settings: &ProviderSettings) -> Result<Arc<dyn PaymentGateway>, SettingE
     Ok(connect(settings, Box::new(client)))
 }
 
-pub(crate) fn connect(
-    settings: &ProviderSettings,
-    transport: Box<dyn Transport>,
-) -> Arc<dyn PaymentGateway> {
+pub(crate) fn connect(settings: &ProviderSettings, transport: Box<dyn Transport>) -> Arc<dyn PaymentGateway> {
     Arc::new(SandboxGateway {
         // A development node shows the shop as buyers would see it, and never goes live.
         mode: if settings.may_go_live {
@@ -182,10 +178,7 @@ impl SandboxGateway {
 
     /// Requests a refund. After a stored 500, a new key could pay it twice, so the gateway looks for it among the payment's refunds.
     /// `None` if the provider does not answer.
-    async fn return_money(
-        &self,
-        call: &PaymentCall,
-    ) -> Option<(GatewayAnswer, Option<ProviderRefund>)> {
+    async fn return_money(&self, call: &PaymentCall) -> Option<(GatewayAnswer, Option<ProviderRefund>)> {
         let path = format!("/v1/payments/{}/refund", call.reference);
         let mut content = json!({});
         if call.amount.is_positive() {
@@ -210,9 +203,7 @@ impl SandboxGateway {
         let answer = match payment.refund_refusals.get(&call.key).cloned() {
             _ if payment.refund_keys.contains(&call.key) => done,
             // A call for all that is left has nothing to do if the payment was refunded, and none succeeds after a bounce.
-            _ if payment.status == ProviderState::Refunded
-                && (call.amount.is_zero() || payment.bounce.is_some()) =>
-            {
+            _ if payment.status == ProviderState::Refunded && (call.amount.is_zero() || payment.bounce.is_some()) => {
                 payment.describe().answer_to(PaymentStep::Refund)
             }
             Some(reason) => GatewayAnswer::Refused { reason },
@@ -273,18 +264,13 @@ fn read_listed(payment: &Value) -> Option<ListedPayment> {
     Some(ListedPayment {
         key: text("key")?,
         order: text("order")?,
-        buyer: payment["buyer"]
-            .as_str()
-            .and_then(crate::payer::parse_buyer),
+        buyer: payment["buyer"].as_str().and_then(crate::payer::parse_buyer),
         reference: text("id")?.into(),
         state: ProviderState::parse(payment["status"].as_str()?)?,
         amount: Money(payment["amount"].as_u64()?),
         captured: Money(payment["captured_amount"].as_u64()?).saturating_sub(refunded),
         refunded,
-        disputed: payment["disputed_amount"]
-            .as_u64()
-            .map(Money)
-            .unwrap_or_default(),
+        disputed: payment["disputed_amount"].as_u64().map(Money).unwrap_or_default(),
         disputes: Payment::deserialize(payment).ok()?.reading().disputes,
         settlement: None,
         fee: fee.map(|amount| Fee {
@@ -338,9 +324,7 @@ impl PaymentGateway for SandboxGateway {
     }
 
     fn refund<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
-        self.refund_with_record(call)
-            .map(|(answer, _)| answer)
-            .boxed()
+        self.refund_with_record(call).map(|(answer, _)| answer).boxed()
     }
 
     fn refund_with_record<'a>(
@@ -354,11 +338,7 @@ impl PaymentGateway for SandboxGateway {
         .boxed()
     }
 
-    fn read_payment<'a>(
-        &'a self,
-        order: &'a str,
-        reference: &'a str,
-    ) -> BoxFuture<'a, Result<PaymentReading, String>> {
+    fn read_payment<'a>(&'a self, order: &'a str, reference: &'a str) -> BoxFuture<'a, Result<PaymentReading, String>> {
         async move {
             let found = self.read(order, reference).await?;
             found.ok_or_else(|| "the provider has no such payment".to_owned())
@@ -368,10 +348,7 @@ impl PaymentGateway for SandboxGateway {
 
     /// Fetches a dispute's current state from the sandbox provider. If the sandbox does not know the dispute, for example because a tester
     /// wrote the webhook by hand, the state in the webhook is returned.
-    fn current_dispute<'a>(
-        &'a self,
-        notice: &'a DisputeNotice,
-    ) -> BoxFuture<'a, Result<Dispute, String>> {
+    fn current_dispute<'a>(&'a self, notice: &'a DisputeNotice) -> BoxFuture<'a, Result<Dispute, String>> {
         async move {
             let origin = notice.origin.as_ref().ok_or("the order is not named")?;
             let found = self.read(&origin.order, &notice.reference).await?;
@@ -398,11 +375,7 @@ impl PaymentGateway for SandboxGateway {
         read_sandbox_webhook(&self.webhook_secrets, request).map(|it| vec![it])
     }
 
-    fn list<'a>(
-        &'a self,
-        since: Timestamp,
-        after: Option<&'a str>,
-    ) -> BoxFuture<'a, Result<PaymentPage, String>> {
+    fn list<'a>(&'a self, since: Timestamp, after: Option<&'a str>) -> BoxFuture<'a, Result<PaymentPage, String>> {
         async move {
             let after = after.unwrap_or_default();
             let path = format!("/v1/payments?since={}&after={after}", since.0);

@@ -6,8 +6,8 @@ use ledger::payments::PaymentStep;
 use serde::Deserialize;
 
 use crate::{
-    Dispute, DisputeNotice, Notice, NoticeError, NoticeRequest, PaymentNotice, PaymentOrigin,
-    ProviderPayment, ProviderState, SIGNATURE_HEADER, step_name, verify_webhook,
+    Dispute, DisputeNotice, Notice, NoticeError, NoticeRequest, PaymentNotice, PaymentOrigin, ProviderPayment,
+    ProviderState, SIGNATURE_HEADER, step_name, verify_webhook,
 };
 
 /// The body of a sandbox webhook about a change of a payment. The JSON also has a field `id`, which is only for comparing logs.
@@ -47,24 +47,15 @@ pub struct SandboxWebhook {
 ///
 /// # Errors
 /// It is not signed with one of `secrets`, too old, or not understood.
-pub fn read_sandbox_webhook(
-    secrets: &[Vec<u8>],
-    request: NoticeRequest<'_>,
-) -> Result<Notice, NoticeError> {
+pub fn read_sandbox_webhook(secrets: &[Vec<u8>], request: NoticeRequest<'_>) -> Result<Notice, NoticeError> {
     let signature = request.headers.get(SIGNATURE_HEADER);
     let signature = signature.and_then(|value| value.to_str().ok());
-    verify_webhook(
-        secrets,
-        signature.unwrap_or_default(),
-        request.body,
-        request.now,
-    )
-    .map_err(|reason| {
+    verify_webhook(secrets, signature.unwrap_or_default(), request.body, request.now).map_err(|reason| {
         let claimed = serde_json::from_slice::<SandboxWebhook>(request.body);
         NoticeError::invalid(None, reason).unsigned(claimed.ok().map(|it| it.order))
     })?;
-    let body: SandboxWebhook = serde_json::from_slice(request.body)
-        .map_err(|error| NoticeError::invalid(None, error.to_string()))?;
+    let body: SandboxWebhook =
+        serde_json::from_slice(request.body).map_err(|error| NoticeError::invalid(None, error.to_string()))?;
     match body.kind.as_str() {
         "refund_failed" => Ok(Notice::Changed {
             reference: body.reference.into(),
@@ -96,10 +87,7 @@ fn read_dispute(body: SandboxWebhook, status: DisputeStatus) -> Result<Notice, N
         dispute: Dispute {
             id: body.dispute.ok_or_else(|| invalid("dispute"))?,
             status,
-            amount: body
-                .disputed
-                .map(Money)
-                .ok_or_else(|| invalid("disputed"))?,
+            amount: body.disputed.map(Money).ok_or_else(|| invalid("disputed"))?,
             reason: body.reason.unwrap_or_default(),
         },
     }))

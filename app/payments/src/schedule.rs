@@ -142,9 +142,7 @@ impl Schedule {
         refunds_free -= choose(refunds_free, &|key| is_refund(key) && is_new(key));
         let others = |key: &Key| !is_refund(key) && may_repeat(key);
         repeats_free -= choose(repeats_free, &others);
-        choose(refunds_free.min(repeats_free), &|key| {
-            is_refund(key) && may_repeat(key)
-        });
+        choose(refunds_free.min(repeats_free), &|key| is_refund(key) && may_repeat(key));
         for due in &chosen {
             let known = self.progress.entry(key(due)).or_insert(Progress {
                 calling: false,
@@ -190,9 +188,7 @@ pub(crate) fn key(due: &PaymentDue) -> Key {
 /// Whether this is a refund of a sold order during the upgrade to cluster version 8. Nodes of the earlier release still send them.
 fn awaits_version(ledger: &Ledger, key @ (order, _, attempt): &Key) -> bool {
     let is_sale = |it: &Attempt| it.is_online() && ledger.was_paid_with(*order, &it.reference);
-    ledger.version() < version::REFUND_FACTS
-        && is_refund(key)
-        && ledger.attempt(*order, *attempt).is_some_and(is_sale)
+    ledger.version() < version::REFUND_FACTS && is_refund(key) && ledger.attempt(*order, *attempt).is_some_and(is_sale)
 }
 
 fn is_refund((_, step, _): &Key) -> bool {
@@ -208,9 +204,7 @@ fn retry_pause(carried: &Carried, tries: u32) -> Duration {
     } else {
         RETRY_PAUSE_MAX
     };
-    RETRY_PAUSE_MIN
-        .saturating_mul(1 << tries.min(20))
-        .min(longest)
+    RETRY_PAUSE_MIN.saturating_mul(1 << tries.min(20)).min(longest)
 }
 
 #[cfg(test)]

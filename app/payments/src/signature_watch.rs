@@ -127,10 +127,7 @@ mod tests {
         };
         sleep(10 * MINUTE).await;
         assert!(!is_problem_after(None).await, "it names no payment");
-        assert!(
-            !is_problem_after(Some(20 * MINUTE)).await,
-            "before the start"
-        );
+        assert!(!is_problem_after(Some(20 * MINUTE)).await, "before the start");
 
         watch.record_refusal("default", "wrong", Some(MINUTE));
         assert_eq!(watch.refused(), [], "a valid one may follow");
@@ -138,10 +135,7 @@ mod tests {
         watch.record_valid("other");
         assert_eq!(watch.refused().len(), 1);
         watch.record_valid("default");
-        assert!(
-            !is_problem_after(Some(2 * MINUTE)).await,
-            "it had its webhook"
-        );
+        assert!(!is_problem_after(Some(2 * MINUTE)).await, "it had its webhook");
 
         sleep(10 * MINUTE).await;
         assert!(is_problem_after(Some(MINUTE)).await);

@@ -110,8 +110,7 @@ impl ProviderPayment {
     pub fn cause_for(&self, known: Option<AttemptState>) -> Option<(PaymentStep, PaymentResult)> {
         use AttemptState::{Authorizing, AwaitingBuyer, Resuming};
         let (step, result) = self.cause()?;
-        let is_early = step == PaymentStep::Capture
-            && matches!(known, Some(Authorizing | AwaitingBuyer | Resuming));
+        let is_early = step == PaymentStep::Capture && matches!(known, Some(Authorizing | AwaitingBuyer | Resuming));
         if is_early {
             Some((PaymentStep::Authorize, result))
         } else {
@@ -136,18 +135,14 @@ impl ProviderPayment {
             })
         };
         match (step, self.state) {
-            (PaymentStep::Refund, State::Refunded) if self.bounce.is_some() => {
-                refused(PAYMENT_BOUNCED)
-            }
+            (PaymentStep::Refund, State::Refunded) if self.bounce.is_some() => refused(PAYMENT_BOUNCED),
             (PaymentStep::Authorize, State::Authorized | State::Captured)
             | (PaymentStep::Capture, State::Captured | State::Refunded)
             | (PaymentStep::Cancel, State::Cancelled | State::Declined | State::Refunded)
             | (PaymentStep::Refund, State::Refunded) => Some(GatewayAnswer::Done { reference }),
             (PaymentStep::Authorize, State::Declined) => refused("declined"),
             (PaymentStep::Authorize, State::Cancelled | State::Refunded) => refused("undone"),
-            (PaymentStep::Authorize, State::Processing) => {
-                Some(GatewayAnswer::Accepted { reference })
-            }
+            (PaymentStep::Authorize, State::Processing) => Some(GatewayAnswer::Accepted { reference }),
             (PaymentStep::Authorize, State::AwaitingBuyer) => Some(match &self.action {
                 Some(url) => GatewayAnswer::BuyerMustAct {
                     reference,
@@ -160,14 +155,10 @@ impl ProviderPayment {
             (PaymentStep::Cancel, State::Captured) => refused("captured"),
             (PaymentStep::Refund, State::Cancelled | State::Declined) => refused("not_captured"),
             // The provider was told to capture or refund only what it had reported as authorized or captured.
-            (
-                PaymentStep::Capture | PaymentStep::Refund,
-                State::AwaitingBuyer | State::Processing,
-            ) => Some(GatewayAnswer::Unknown),
-            (
-                PaymentStep::Capture | PaymentStep::Cancel | PaymentStep::Refund,
-                State::Authorized,
-            )
+            (PaymentStep::Capture | PaymentStep::Refund, State::AwaitingBuyer | State::Processing) => {
+                Some(GatewayAnswer::Unknown)
+            }
+            (PaymentStep::Capture | PaymentStep::Cancel | PaymentStep::Refund, State::Authorized)
             | (PaymentStep::Cancel, State::AwaitingBuyer | State::Processing)
             | (PaymentStep::Refund, State::Captured) => None,
         }

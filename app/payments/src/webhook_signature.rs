@@ -23,12 +23,7 @@ pub fn webhook_signature(secret: &[u8], at_s: u64, body: &[u8]) -> String {
 ///
 /// # Errors
 /// A text that explains why the signature is refused, for the error response.
-pub fn verify_webhook(
-    secrets: &[Vec<u8>],
-    header: &str,
-    body: &[u8],
-    now: Timestamp,
-) -> Result<(), &'static str> {
+pub fn verify_webhook(secrets: &[Vec<u8>], header: &str, body: &[u8], now: Timestamp) -> Result<(), &'static str> {
     const MALFORMED: &str = "the signature header is malformed";
     let mut at_text = "";
     let mut tags: Vec<Vec<u8>> = Vec::new();
@@ -81,10 +76,7 @@ mod tests {
         assert!(check(b"new", 999_700, b"body") && !check(b"new", 999_699, b"body"));
         assert!(check(b"new", 1_000_300, b"body") && !check(b"new", 1_000_301, b"body"));
         for header in ["", "t=1", "v1=00", "t=x,v1=00", "t=1000000,v1="] {
-            assert!(
-                verify_webhook(&secrets, header, b"body", NOW).is_err(),
-                "{header}"
-            );
+            assert!(verify_webhook(&secrets, header, b"body", NOW).is_err(), "{header}");
         }
     }
 }

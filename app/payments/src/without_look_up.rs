@@ -32,11 +32,7 @@ impl Worker<'_> {
             let paused = attempt.and_then(|it| Some(it.rare.refund()?.begun));
             let paused = paused.filter(|begun| *begun != Timestamp(0));
             let since = paused.or(attempt.map(|it| it.since));
-            (
-                since.unwrap_or(call.now),
-                due.unknown || paused.is_some(),
-                ledger.now(),
-            )
+            (since.unwrap_or(call.now), due.unknown || paused.is_some(), ledger.now())
         })?;
         let age = |now: Timestamp| Duration::from_millis(now.since_ms(first_call));
         let answer = self.make_call(due.step, call).await;

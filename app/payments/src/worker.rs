@@ -21,8 +21,8 @@ use probes::planted;
 use tokio::time::{Instant, sleep_until};
 
 use super::{
-    AccountMode, Accounts, AttemptName, Checkout, Dispute, FindPayer, GatewayAnswer, LookUp, Payer,
-    PaymentCall, PaymentGateway, PaymentMetrics, RefundFailure, call_key, payment_key, step_name,
+    AccountMode, Accounts, AttemptName, Checkout, Dispute, FindPayer, GatewayAnswer, LookUp, Payer, PaymentCall,
+    PaymentGateway, PaymentMetrics, RefundFailure, call_key, payment_key, step_name,
 };
 use crate::office;
 use crate::payer::split_buyer;
@@ -65,9 +65,7 @@ pub async fn serve_payments(
     terms: PaymentTerms,
     metrics: PaymentMetrics,
 ) {
-    serve(backend, accounts.into(), shard, terms, metrics)
-        .boxed()
-        .await;
+    serve(backend, accounts.into(), shard, terms, metrics).boxed().await;
 }
 
 async fn serve(
@@ -77,8 +75,7 @@ async fn serve(
     terms: PaymentTerms,
     metrics: PaymentMetrics,
 ) {
-    let is_reconciled =
-        |account: &str| read_catalogue(&*backend, |it| it.is_account_reconciled(account));
+    let is_reconciled = |account: &str| read_catalogue(&*backend, |it| it.is_account_reconciled(account));
     let worker = Worker {
         backend: &*backend,
         gateway: &*accounts.default_account().gateway,
@@ -198,8 +195,7 @@ impl Worker<'_> {
             Role::Claim => Box::pin(self.refund_claim(due, &call)).await?,
             Role::Other => Sent::Answered(self.ask_provider(due, call, has_expired).await),
         };
-        self.metrics
-            .observe_duration(step_name(step), start.elapsed());
+        self.metrics.observe_duration(step_name(step), start.elapsed());
         let answer = match sent {
             Sent::Answered(answer) => answer,
             Sent::Recorded(recorded_index) => {
@@ -210,15 +206,12 @@ impl Worker<'_> {
             }
         };
         let answer = match answer {
-            GatewayAnswer::BuyerMustAct { reference, .. }
-            | GatewayAnswer::Accepted { reference }
+            GatewayAnswer::BuyerMustAct { reference, .. } | GatewayAnswer::Accepted { reference }
                 if planted!(WaitingIsAuthorized) =>
             {
                 GatewayAnswer::Done { reference }
             }
-            GatewayAnswer::Refused { reason }
-                if step == PaymentStep::Refund && reason == PAYMENT_BOUNCED =>
-            {
+            GatewayAnswer::Refused { reason } if step == PaymentStep::Refund && reason == PAYMENT_BOUNCED => {
                 self.record_bounce(due).await?
             }
             answer => answer,
@@ -260,15 +253,10 @@ impl Worker<'_> {
         }
         let may_take_over = self.restored && self.gateway.terms().can_look_up;
         read(self.backend, self.shard, |ledger, _| {
-            match (
-                ledger.was_paid_with(due.order, &due.reference),
-                is_unclaimed,
-            ) {
+            match (ledger.was_paid_with(due.order, &due.reference), is_unclaimed) {
                 (true, true) => Role::Sale,
                 (true, false) => Role::Claim,
-                (false, true)
-                    if may_take_over && ledger.is_being_paid_with(due.order, &due.reference) =>
-                {
+                (false, true) if may_take_over && ledger.is_being_paid_with(due.order, &due.reference) => {
                     Role::PossibleSale
                 }
                 (false, _) => Role::Other,
@@ -297,9 +285,7 @@ impl Worker<'_> {
         let recorded = self.backend.propose(self.shard, command, RECORD_DEADLINE);
         Ok(match recorded.await {
             // A rejected report was recorded before.
-            Ok(_) => GatewayAnswer::Refused {
-                reason: bounce.reason,
-            },
+            Ok(_) => GatewayAnswer::Refused { reason: bounce.reason },
             Err(_) => GatewayAnswer::Unknown,
         })
     }
@@ -388,11 +374,7 @@ impl Worker<'_> {
             amount: match due.step {
                 // The amount 0 returns whatever is left, because people may have refunded a part at the provider: 70 EUR of 100, if they
                 // have refunded 30.
-                PaymentStep::Refund
-                    if PaymentKind::of(due.attempt).is_order_charge() && !due.has_parts =>
-                {
-                    Money::ZERO
-                }
+                PaymentStep::Refund if PaymentKind::of(due.attempt).is_order_charge() && !due.has_parts => Money::ZERO,
                 _ => due.amount,
             },
             currency: due.currency.iter().copied().map(char::from).collect(),
@@ -422,12 +404,7 @@ impl Worker<'_> {
         Ok(buyer.map(|buyer| (self.find_payer)(buyer, due.order)))
     }
 
-    async fn ask_provider(
-        self,
-        due: &PaymentDue,
-        call: PaymentCall,
-        has_expired: bool,
-    ) -> GatewayAnswer {
+    async fn ask_provider(self, due: &PaymentDue, call: PaymentCall, has_expired: bool) -> GatewayAnswer {
         if let Some(answer) = office::answer(due) {
             return answer;
         }
@@ -446,12 +423,7 @@ impl Worker<'_> {
         answer
     }
 
-    async fn call_provider(
-        self,
-        due: &PaymentDue,
-        mut call: PaymentCall,
-        has_expired: bool,
-    ) -> GatewayAnswer {
+    async fn call_provider(self, due: &PaymentDue, mut call: PaymentCall, has_expired: bool) -> GatewayAnswer {
         if due.unknown && due.step == PaymentStep::Capture {
             planted!(CapturedAsNewPayment => return self.charge_again(call).await);
         }
@@ -567,9 +539,7 @@ fn result_of(answer: GatewayAnswer, order: OrderId) -> (&'static str, PaymentRes
             let result = PaymentResult::BuyerMustAct { reference, action };
             ("buyer_must_act", result)
         }
-        GatewayAnswer::Accepted { reference } => {
-            ("accepted", PaymentResult::Accepted { reference })
-        }
+        GatewayAnswer::Accepted { reference } => ("accepted", PaymentResult::Accepted { reference }),
         GatewayAnswer::Unknown => ("unknown", PaymentResult::Unknown),
     }
 }
@@ -579,11 +549,9 @@ fn end_test_call(due: &PaymentDue, role: &Role) -> Sent {
     match (due.step, role) {
         // Voiding the order covers the claim.
         (_, Role::Claim) => Sent::Recorded(0),
-        (PaymentStep::Authorize | PaymentStep::Capture, _) => {
-            Sent::Answered(GatewayAnswer::Refused {
-                reason: "test_mode_ended".to_owned(),
-            })
-        }
+        (PaymentStep::Authorize | PaymentStep::Capture, _) => Sent::Answered(GatewayAnswer::Refused {
+            reason: "test_mode_ended".to_owned(),
+        }),
         (PaymentStep::Cancel | PaymentStep::Refund, _) => Sent::Answered(GatewayAnswer::Done {
             reference: due.reference.clone(),
         }),

@@ -47,8 +47,8 @@ impl Address {
             .without_display_text()
             .without_domain_literal()
             .with_required_tld();
-        let is_valid = text.len() <= BYTES_MAX
-            && !text.contains(|letter: char| letter.is_control() || letter.is_whitespace());
+        let is_valid =
+            text.len() <= BYTES_MAX && !text.contains(|letter: char| letter.is_control() || letter.is_whitespace());
         let (local, domain) = text.rsplit_once('@').filter(|_| is_valid)?;
         let domain = idna::domain_to_ascii(domain).ok()?;
         let address = Self {
@@ -56,9 +56,7 @@ impl Address {
             local: local.nfc().collect(),
             domain,
         };
-        let host_name = address
-            .domain
-            .replace(|letter| LIKE_HYPHENS.contains(letter), "-");
+        let host_name = address.domain.replace(|letter| LIKE_HYPHENS.contains(letter), "-");
         let checked = format!("{}@{host_name}", address.local);
         let valid = email_address::EmailAddress::parse_with_options(&checked, options);
         // Mail programs disagree about quoted names, and no provider gives them out.

@@ -114,12 +114,7 @@ impl People {
     }
 
     /// Deletes the payers of a person's orders, or of one. The records stay, so that their entries are not imported again.
-    pub(crate) fn forget_payers_of(
-        &mut self,
-        version: u16,
-        person: BuyerId,
-        order: Option<OrderId>,
-    ) {
+    pub(crate) fn forget_payers_of(&mut self, version: u16, person: BuyerId, order: Option<OrderId>) {
         let records = self.bank_records_of(person);
         let records = records.filter(|it| !it.party.is_empty());
         let records = records.filter(|it| order.is_none() || it.order == order);

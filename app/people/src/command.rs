@@ -4,10 +4,9 @@ use bytes::Bytes;
 use ledger::{BuyerId, EventId, OrderId, TicketId, Timestamp};
 
 use crate::{
-    AccountPeriods, BankRecord, CodePriority, HouseId, HouseRole, Invitation, InvoiceAddress,
-    LetterPart, LetterResult, Note, PassNotice, Passkey, PendingConsent, PrintedTicket, Reminder,
-    Revocation, Roles, SessionId, SignInId, StaffRole, StandbyEnd, StandbyResult, StandbyRules,
-    StandbyWish, WalletDeviceId, WalletPass,
+    AccountPeriods, BankRecord, CodePriority, HouseId, HouseRole, Invitation, InvoiceAddress, LetterPart, LetterResult,
+    Note, PassNotice, Passkey, PendingConsent, PrintedTicket, Reminder, Revocation, Roles, SessionId, SignInId,
+    StaffRole, StandbyEnd, StandbyResult, StandbyRules, StandbyWish, WalletDeviceId, WalletPass,
 };
 
 /// The cluster version that introduced the people's store.
@@ -406,17 +405,14 @@ impl PeopleCommand {
     pub fn min_version(&self) -> u16 {
         match self {
             Self::UsePasskey { .. } => PASSKEY_SESSIONS_VERSION,
-            Self::AddPasskey { session, .. } => newest_version(
-                PASSKEYS_VERSION,
-                [(session.is_some(), PASSKEY_SESSIONS_VERSION)],
-            ),
+            Self::AddPasskey { session, .. } => {
+                newest_version(PASSKEYS_VERSION, [(session.is_some(), PASSKEY_SESSIONS_VERSION)])
+            }
             Self::RequestCode { priority, .. } => {
                 newest_version(PEOPLE_VERSION, [(priority.is_some(), CODE_QUEUE_VERSION)])
             }
             Self::SetMailTime { .. } => CODE_QUEUE_VERSION,
-            Self::GiveConsent { .. } | Self::RevokeConsent { .. } | Self::RevokeAgain { .. } => {
-                CONSENTS_VERSION
-            }
+            Self::GiveConsent { .. } | Self::RevokeConsent { .. } | Self::RevokeAgain { .. } => CONSENTS_VERSION,
             Self::SetCustomer { .. } => CUSTOMERS_VERSION,
             Self::ForgetOrders { .. } => SHARES_VERSION,
             Self::SaveBankRecords { .. } => BANK_RECORDS_VERSION,
@@ -446,18 +442,17 @@ impl PeopleCommand {
                 [(expected.is_some(), ledger::version::JOURNAL)],
             ),
             Self::SendMail { .. } => AFTER_SALE_VERSION,
-            Self::SetStandby { expected, .. } => newest_version(
-                STANDBY_VERSION,
-                [(expected.is_some(), STANDBY_COMPARED_VERSION)],
-            ),
+            Self::SetStandby { expected, .. } => {
+                newest_version(STANDBY_VERSION, [(expected.is_some(), STANDBY_COMPARED_VERSION)])
+            }
             Self::JoinStandby { .. }
             | Self::LeaveStandby { .. }
             | Self::EndStandby { .. }
             | Self::OfferStandby { .. }
             | Self::RecordStandby { .. } => STANDBY_VERSION,
-            Self::AddWalletPass { .. }
-            | Self::RemoveWalletPass { .. }
-            | Self::RecordPassNotices { .. } => WALLET_PASSES_VERSION,
+            Self::AddWalletPass { .. } | Self::RemoveWalletPass { .. } | Self::RecordPassNotices { .. } => {
+                WALLET_PASSES_VERSION
+            }
             _ => PEOPLE_VERSION,
         }
     }

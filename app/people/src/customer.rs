@@ -36,11 +36,7 @@ impl People {
         entries.next().map(|((person, _), _)| *person)
     }
 
-    pub(crate) fn set_customer(
-        &mut self,
-        key: (BuyerId, OrderId),
-        profile: &Bytes,
-    ) -> PeopleOutcome {
+    pub(crate) fn set_customer(&mut self, key: (BuyerId, OrderId), profile: &Bytes) -> PeopleOutcome {
         if profile.len() > PROFILE_BYTES_MAX {
             return Err(PeopleRejection::TooLarge);
         }
@@ -64,12 +60,7 @@ impl People {
     }
 
     /// Exchanges and changed reservations copy an entry byte for byte, so orders with an equal one have the same customer.
-    pub(crate) fn erase_customer(
-        &mut self,
-        version: u16,
-        person: BuyerId,
-        order: OrderId,
-    ) -> PeopleOutcome {
+    pub(crate) fn erase_customer(&mut self, version: u16, person: BuyerId, order: OrderId) -> PeopleOutcome {
         let entered = self.customer(person, order);
         let copies = self.customers_of(person);
         let copies = copies.filter(|(_, profile)| Some(*profile) == entered);

@@ -139,9 +139,7 @@ impl People {
 
     /// The recorded houses for which a person works, in the order of their invitations.
     pub fn houses_of(&self, person: BuyerId) -> impl Iterator<Item = (HouseId, HouseRole)> {
-        let houses = self
-            .memberships(person)
-            .filter(|(_, member)| !member.is_locked);
+        let houses = self.memberships(person).filter(|(_, member)| !member.is_locked);
         let mut houses: Vec<_> = houses.collect();
         houses.sort_by_key(|(house, member)| (member.rank, *house));
         houses
@@ -192,16 +190,12 @@ impl People {
 
     pub(crate) fn invite(&mut self, version: u16, invitation: &Invitation) -> PeopleOutcome {
         let Invitation {
-            house,
-            founder,
-            person,
-            ..
+            house, founder, person, ..
         } = *invitation;
         if invitation.events.len() > invitation.role.events_max() {
             return Err(PeopleRejection::TooLarge);
         }
-        let has_same_events =
-            self.member_events(house, person).unwrap_or_default() == invitation.events;
+        let has_same_events = self.member_events(house, person).unwrap_or_default() == invitation.events;
         let is_new = !self.is_recorded(house);
         let is_founder = is_new && person == founder;
         let known = self.role_in(house, person);
@@ -257,9 +251,7 @@ impl People {
     fn check_invitations(&self, house: HouseId, person: BuyerId) -> Result<(), PeopleRejection> {
         let known = self.members.get(&(house, person));
         match known.filter(|member| !member.is_expired(self.now)) {
-            Some(member)
-                if usize::from(member.invitations) >= self.limits.invitations_per_member =>
-            {
+            Some(member) if usize::from(member.invitations) >= self.limits.invitations_per_member => {
                 let retry_at = member.changed_at.plus_ms(REMOVED_MEMBER_MS);
                 Err(PeopleRejection::TooManyInvitations { retry_at })
             }
@@ -319,12 +311,7 @@ impl People {
     }
 
     /// Removes a member who is still at `revision`, and ends the sessions that only a house gives them.
-    pub(crate) fn remove_member(
-        &mut self,
-        house: HouseId,
-        person: BuyerId,
-        revision: u64,
-    ) -> PeopleOutcome {
+    pub(crate) fn remove_member(&mut self, house: HouseId, person: BuyerId, revision: u64) -> PeopleOutcome {
         let is_last = self.is_last(house, person);
         match self.role_in(house, person) {
             None if !is_last || self.is_recorded(house) => {
@@ -376,15 +363,11 @@ impl People {
 
     /// See [`Member::is_locked`].
     pub fn is_locked_out(&self, house: HouseId, person: BuyerId) -> bool {
-        self.members
-            .get(&(house, person))
-            .is_some_and(|it| it.is_locked)
+        self.members.get(&(house, person)).is_some_and(|it| it.is_locked)
     }
 
     pub(crate) fn unlock_member(&mut self, person: BuyerId) {
-        let locked = self
-            .memberships(person)
-            .filter(|(_, member)| member.is_locked);
+        let locked = self.memberships(person).filter(|(_, member)| member.is_locked);
         let locked: Vec<_> = locked.map(|(house, _)| house).collect();
         for house in locked {
             self.update_member(house, person, |member| member.is_locked = false);

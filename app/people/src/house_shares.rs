@@ -6,10 +6,7 @@ use ledger::{BuyerId, EventId, OrderId, TicketId, Timestamp};
 
 use crate::owners::{Owners, Record, Store};
 use crate::shares::Usage;
-use crate::{
-    HouseId, LetterId, People, PeopleCommand, PeopleOutcome, PeopleRejection, Reminder,
-    WalletDeviceId,
-};
+use crate::{HouseId, LetterId, People, PeopleCommand, PeopleOutcome, PeopleRejection, Reminder, WalletDeviceId};
 
 impl People {
     /// Handles [`PeopleCommand::ForHouse`].
@@ -52,28 +49,16 @@ impl People {
     /// The records that a command may write, each with what it adds to its table.
     fn written_by(&self, command: &PeopleCommand) -> Vec<(Record, usize)> {
         let one = |record| (record, usize::from(!self.has_record(record)));
-        let of_order = |store, person: &BuyerId, order: &OrderId| {
-            vec![one(Record::of_order(store, (*person, *order)))]
-        };
+        let of_order = |store, person: &BuyerId, order: &OrderId| vec![one(Record::of_order(store, (*person, *order)))];
         match command {
-            PeopleCommand::SetCustomer { person, order, .. } => {
-                of_order(Store::Customers, person, order)
-            }
-            PeopleCommand::SetAnswers { person, order, .. } => {
-                of_order(Store::Answers, person, order)
-            }
-            PeopleCommand::SetInvoiceAddress { person, order, .. } => {
-                of_order(Store::InvoiceAddresses, person, order)
-            }
+            PeopleCommand::SetCustomer { person, order, .. } => of_order(Store::Customers, person, order),
+            PeopleCommand::SetAnswers { person, order, .. } => of_order(Store::Answers, person, order),
+            PeopleCommand::SetInvoiceAddress { person, order, .. } => of_order(Store::InvoiceAddresses, person, order),
             PeopleCommand::AddNote { person, order, .. }
             | PeopleCommand::SetMailTo { person, order, .. }
             | PeopleCommand::PrintTickets { person, order, .. }
-            | PeopleCommand::AddProForma { person, order, .. } => {
-                of_order(Store::OrderFiles, person, order)
-            }
-            PeopleCommand::CopyOrderFile {
-                person, from, to, ..
-            } if self.order_file(*person, *from).is_some() => {
+            | PeopleCommand::AddProForma { person, order, .. } => of_order(Store::OrderFiles, person, order),
+            PeopleCommand::CopyOrderFile { person, from, to, .. } if self.order_file(*person, *from).is_some() => {
                 of_order(Store::OrderFiles, person, to)
             }
             PeopleCommand::Remind(reminder) => vec![one(Record::reminder(*reminder))],
@@ -96,9 +81,7 @@ impl People {
             PeopleCommand::SendMail { .. } | PeopleCommand::Invite(_) => {
                 vec![one(Record::mail(self.next_mail))]
             }
-            PeopleCommand::WriteLetter(part)
-                if self.letter(part.letter).is_none_or(|it| !it.is_complete) =>
-            {
+            PeopleCommand::WriteLetter(part) if self.letter(part.letter).is_none_or(|it| !it.is_complete) => {
                 let mails = (Record::letter_mails(part.letter), part.persons.len());
                 vec![one(Record::letter(part.letter)), mails]
             }
@@ -132,9 +115,7 @@ impl People {
                 self.wallet_passes.contains_key(&key)
             }
             Store::BankRecords => self.bank_records.contains_key(&(HouseId(first), second)),
-            Store::Consents => self
-                .consents
-                .contains_key(&(HouseId(first), BuyerId(second))),
+            Store::Consents => self.consents.contains_key(&(HouseId(first), BuyerId(second))),
             Store::Mails => self.mails.contains_key(&record.number),
             Store::Letters | Store::LetterMails => self.letters.contains_key(&LetterId(first)),
             Store::StandbyEntries => self.standby.contains_key(&EventId(first)),

@@ -24,17 +24,12 @@ impl People {
         self.check_totals()?;
         self.check_accounts()?;
         self.check_houses()?;
-        self.standby
-            .values()
-            .try_for_each(|list| self.check_standby(list))
+        self.standby.values().try_for_each(|list| self.check_standby(list))
     }
 
     fn check_indexes(&self) -> Checked {
         let (addresses, passes) = (self.invoice_addresses.iter(), self.wallet_passes.iter());
-        let members = self
-            .members
-            .iter()
-            .filter(|(_, member)| member.role.is_some());
+        let members = self.members.iter().filter(|(_, member)| member.role.is_some());
         let waiting = self.reminders.iter().filter(|(_, finished)| !**finished);
         let unsent = self.letters.iter().filter(|(_, it)| !it.due.is_empty());
         let in_use = self.standby.iter().filter(|(_, list)| !list.is_empty());
@@ -54,9 +49,7 @@ impl People {
             is_index(&self.standby_in_use, in_use.map(|(event, _)| *event)),
             is_index(
                 &self.answers_by_end,
-                self.answers
-                    .iter()
-                    .map(|(key, it)| (it.until, key.0, key.1)),
+                self.answers.iter().map(|(key, it)| (it.until, key.0, key.1)),
             ),
             is_index(
                 &self.letters_by_end,
@@ -68,9 +61,7 @@ impl People {
             ),
             is_index(
                 &self.order_files_by_end,
-                self.order_files
-                    .iter()
-                    .map(|(key, it)| (it.until, key.0, key.1)),
+                self.order_files.iter().map(|(key, it)| (it.until, key.0, key.1)),
             ),
             is_index(
                 &self.order_reviews_by_end,
@@ -84,14 +75,8 @@ impl People {
                 &self.wallet_passes_by_end,
                 passes.map(|(key, it)| (it.until, key.0, key.1)),
             ),
-            is_index(
-                &self.erased_by_time,
-                self.erased.iter().map(|(id, at)| (*at, *id)),
-            ),
-            is_index(
-                &self.houses_by_member,
-                members.map(|(key, _)| (key.1, key.0)),
-            ),
+            is_index(&self.erased_by_time, self.erased.iter().map(|(id, at)| (*at, *id))),
+            is_index(&self.houses_by_member, members.map(|(key, _)| (key.1, key.0))),
         ];
         require(!indexes.contains(&false), "every index matches its records")?;
         require(
@@ -147,10 +132,7 @@ impl People {
                 && file.printed.len() <= limits.printed
                 && file.pro_formas.len() <= self.pro_formas_max()
         });
-        require(
-            fit,
-            "notes and printed tickets of an order are within their limits",
-        )
+        require(fit, "notes and printed tickets of an order are within their limits")
     }
 
     fn check_accounts(&self) -> Checked {
@@ -163,14 +145,10 @@ impl People {
             let fit = passkeys.len() <= self.limits.passkeys_per_person
                 && person.removed_passkeys.len() <= REMOVED_PASSKEYS_MAX
                 && self.sessions_of(*id).count() <= self.limits.sessions_per_person;
-            require(
-                fit,
-                "passkeys and sessions of a person are within their limits",
-            )?;
+            require(fit, "passkeys and sessions of a person are within their limits")?;
         }
         for (id, activity) in self.activity.iter() {
-            let has_data =
-                self.persons.contains_key(id) || self.first_customer_from(*id) == Some(*id);
+            let has_data = self.persons.contains_key(id) || self.first_customer_from(*id) == Some(*id);
             require(
                 has_data && activity.at <= self.now,
                 "an activity is in the past, and belongs to a profile or a customer",
@@ -183,8 +161,7 @@ impl People {
             "a consent belongs to a profile",
         )?;
         require(
-            self.pending_consents()
-                .all(|it| self.persons.contains_key(&it.person)),
+            self.pending_consents().all(|it| self.persons.contains_key(&it.person)),
             "a pending consent belongs to a profile",
         )?;
         let mut challenges = BTreeSet::new();
@@ -206,21 +183,14 @@ impl People {
 
     fn check_houses(&self) -> Checked {
         for ((house, _), member) in &self.members {
-            let is_clean =
-                member.role.is_some() || (member.contact.is_empty() && !member.is_locked);
-            require(
-                is_clean,
-                "a removed member has neither a contact nor a lock",
-            )?;
+            let is_clean = member.role.is_some() || (member.contact.is_empty() && !member.is_locked);
+            require(is_clean, "a removed member has neither a contact nor a lock")?;
             require(
                 member.events.len() <= member.role.map_or(0, HouseRole::events_max),
                 "the events of a member are within the role's limit",
             )?;
             let roles: Vec<HouseRole> = self.members(*house).map(|(_, role, _)| role).collect();
-            require(
-                roles.contains(&HouseRole::Everything),
-                "a recorded house has an admin",
-            )?;
+            require(roles.contains(&HouseRole::Everything), "a recorded house has an admin")?;
             require(
                 roles.len() <= self.limits.members_per_house,
                 "the members of a house are within their limit",
@@ -235,8 +205,7 @@ impl People {
             "a waiting list is within its limit",
         )?;
         let numbers: BTreeSet<u64> = list.entries().map(|(_, entry)| entry.number).collect();
-        let are_unique =
-            numbers.len() == list.len() && numbers.last().is_none_or(|last| *last < list.next);
+        let are_unique = numbers.len() == list.len() && numbers.last().is_none_or(|last| *last < list.next);
         require(are_unique, "no position on a waiting list is given twice")?;
         let waiting: usize = list.wishes().map(|(_, count)| count).sum();
         require(

@@ -27,10 +27,7 @@ impl People {
     }
 
     /// The addresses for the invoices of a person.
-    pub fn invoice_addresses_of(
-        &self,
-        person: BuyerId,
-    ) -> impl Iterator<Item = (OrderId, &InvoiceAddress)> {
+    pub fn invoice_addresses_of(&self, person: BuyerId) -> impl Iterator<Item = (OrderId, &InvoiceAddress)> {
         let of_person = (person, OrderId(0))..=(person, OrderId(u128::MAX));
         let addresses = self.invoice_addresses.range(of_person);
         addresses.map(|((_, order), address)| (*order, address))
@@ -63,21 +60,14 @@ impl People {
         Ok(PeopleAcceptance::InvoiceAddressSaved)
     }
 
-    pub(crate) fn insert_invoice_address(
-        &mut self,
-        person: BuyerId,
-        order: OrderId,
-        address: InvoiceAddress,
-    ) {
-        self.invoice_addresses_by_end
-            .insert((address.until, person, order));
+    pub(crate) fn insert_invoice_address(&mut self, person: BuyerId, order: OrderId, address: InvoiceAddress) {
+        self.invoice_addresses_by_end.insert((address.until, person, order));
         self.invoice_addresses.insert((person, order), address);
     }
 
     pub(crate) fn remove_invoice_address(&mut self, person: BuyerId, order: OrderId) {
         if let Some(address) = self.invoice_addresses.remove(&(person, order)) {
-            self.invoice_addresses_by_end
-                .remove(&(address.until, person, order));
+            self.invoice_addresses_by_end.remove(&(address.until, person, order));
             let record = Record::of_order(Store::InvoiceAddresses, (person, order));
             self.owners.note_removal(record);
         }

@@ -63,10 +63,7 @@ impl People {
     }
 
     /// The files of all orders from this key on.
-    pub fn order_files_from(
-        &self,
-        from: (BuyerId, OrderId),
-    ) -> impl Iterator<Item = ((BuyerId, OrderId), &OrderFile)> {
+    pub fn order_files_from(&self, from: (BuyerId, OrderId)) -> impl Iterator<Item = ((BuyerId, OrderId), &OrderFile)> {
         let files = self.order_files.range(from..);
         files.map(|(key, file)| (*key, file))
     }
@@ -77,12 +74,7 @@ impl People {
         files.next().map(|((person, _), _)| *person)
     }
 
-    pub(crate) fn add_note(
-        &mut self,
-        key: (BuyerId, OrderId),
-        note: &Note,
-        until: Timestamp,
-    ) -> PeopleOutcome {
+    pub(crate) fn add_note(&mut self, key: (BuyerId, OrderId), note: &Note, until: Timestamp) -> PeopleOutcome {
         if note.content.len() > NOTE_BYTES_MAX {
             return Err(PeopleRejection::TooLarge);
         }
@@ -110,12 +102,7 @@ impl People {
     }
 
     /// Replaces the address for the mails about an order. With an empty one, they go to the buyer's own.
-    pub(crate) fn set_mail_to(
-        &mut self,
-        key: (BuyerId, OrderId),
-        address: &Bytes,
-        until: Timestamp,
-    ) -> PeopleOutcome {
+    pub(crate) fn set_mail_to(&mut self, key: (BuyerId, OrderId), address: &Bytes, until: Timestamp) -> PeopleOutcome {
         if address.len() > PROFILE_BYTES_MAX {
             return Err(PeopleRejection::TooLarge);
         }
@@ -152,17 +139,14 @@ impl People {
         until: Timestamp,
         change: impl FnOnce(&mut OrderFile),
     ) -> PeopleOutcome {
-        if !self.order_files.contains_key(&key) && self.order_files.len() >= self.limits.order_files
-        {
+        if !self.order_files.contains_key(&key) && self.order_files.len() >= self.limits.order_files {
             return Err(PeopleRejection::Full);
         }
         let mut file = self.remove_order_file(key).unwrap_or_default();
         file.until = file.until.max(until);
         change(&mut file);
-        let is_empty = file.notes.is_empty()
-            && file.mail_to.is_empty()
-            && file.printed.is_empty()
-            && file.pro_formas.is_empty();
+        let is_empty =
+            file.notes.is_empty() && file.mail_to.is_empty() && file.printed.is_empty() && file.pro_formas.is_empty();
         if !is_empty && file.until > self.now {
             self.insert_order_file(key, file);
         }
@@ -183,10 +167,7 @@ impl People {
     }
 
     pub(crate) fn forget_order_files_of(&mut self, person: BuyerId) {
-        let orders: Vec<OrderId> = self
-            .order_files_of(person)
-            .map(|(order, _)| order)
-            .collect();
+        let orders: Vec<OrderId> = self.order_files_of(person).map(|(order, _)| order).collect();
         for order in orders {
             self.remove_order_file((person, order));
         }

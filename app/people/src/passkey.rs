@@ -8,9 +8,7 @@ use ledger::{BuyerId, Timestamp};
 use sha2::{Digest, Sha256};
 
 use crate::limits::{PASSKEY_PART_BYTES_MAX, REMOVED_PASSKEYS_MAX};
-use crate::{
-    NewSession, People, PeopleAcceptance, PeopleOutcome, PeopleRejection, Person, Roles, SessionId,
-};
+use crate::{NewSession, People, PeopleAcceptance, PeopleOutcome, PeopleRejection, Person, Roles, SessionId};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Passkey {
@@ -44,8 +42,7 @@ impl People {
     /// Whether passkeys protect a staff role or a membership of this person.
     pub fn is_protected(&self, person: BuyerId) -> bool {
         self.persons.get(&person).is_some_and(|known| {
-            let has_role =
-                known.roles != Roles::default() || self.houses_of(person).next().is_some();
+            let has_role = known.roles != Roles::default() || self.houses_of(person).next().is_some();
             has_role && !known.passkeys.is_empty()
         })
     }
@@ -93,10 +90,7 @@ impl People {
         // It may have been removed or erased since the API server verified the signature.
         let known = self.persons.get(&person);
         let known = known.filter(|known| known.passkeys.iter().any(|passkey| passkey.id == *id));
-        let profile = known
-            .ok_or(PeopleRejection::PasskeyRemoved)?
-            .profile
-            .clone();
+        let profile = known.ok_or(PeopleRejection::PasskeyRemoved)?.profile.clone();
         // 0 stands for sessions without a challenge.
         self.start_session(person, profile, session, Some(challenge.max(1)))
     }

@@ -57,11 +57,7 @@ impl People {
         Ok(PeopleAcceptance::ConsentSaved)
     }
 
-    pub(crate) fn forget_pending_consents_of(
-        &mut self,
-        person: BuyerId,
-        is_meant: impl Fn(&PendingConsent) -> bool,
-    ) {
+    pub(crate) fn forget_pending_consents_of(&mut self, person: BuyerId, is_meant: impl Fn(&PendingConsent) -> bool) {
         let of_person = (person, OrderId(0))..=(person, OrderId(u128::MAX));
         let own = self.pending_consents.range(of_person);
         let meant = own.filter(|(_, it)| is_meant(it)).map(|(key, _)| *key);

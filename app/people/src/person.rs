@@ -66,9 +66,7 @@ impl Roles {
     }
 
     pub fn iter(self) -> impl Iterator<Item = StaffRole> {
-        StaffRole::ALL
-            .into_iter()
-            .filter(move |role| self.contains(*role))
+        StaffRole::ALL.into_iter().filter(move |role| self.contains(*role))
     }
 }
 
@@ -93,11 +91,7 @@ impl Person {
 
 impl People {
     /// The record of a person, which is created with `profile` if there is none.
-    pub(crate) fn remember(
-        &mut self,
-        person: BuyerId,
-        profile: Arc<[u8]>,
-    ) -> Result<&mut Person, PeopleRejection> {
+    pub(crate) fn remember(&mut self, person: BuyerId, profile: Arc<[u8]>) -> Result<&mut Person, PeopleRejection> {
         if !self.persons.contains_key(&person) {
             if profile.len() > PROFILE_BYTES_MAX {
                 return Err(PeopleRejection::TooLarge);
@@ -119,12 +113,7 @@ impl People {
     }
 
     /// An erased person stays erased: a new profile would give their earlier orders an address again.
-    pub(crate) fn add_person(
-        &mut self,
-        version: u16,
-        person: BuyerId,
-        profile: &Bytes,
-    ) -> PeopleOutcome {
+    pub(crate) fn add_person(&mut self, version: u16, person: BuyerId, profile: &Bytes) -> PeopleOutcome {
         if version < ERASURE_FINAL_VERSION || !self.erased.contains_key(&person) {
             let kind = self.account_kind(person);
             self.remember(person, profile[..].into())?;
@@ -133,12 +122,7 @@ impl People {
         Ok(PeopleAcceptance::PersonSaved)
     }
 
-    pub(crate) fn set_profile(
-        &mut self,
-        version: u16,
-        person: BuyerId,
-        profile: &Bytes,
-    ) -> PeopleOutcome {
+    pub(crate) fn set_profile(&mut self, version: u16, person: BuyerId, profile: &Bytes) -> PeopleOutcome {
         if profile.len() > changed_profile_bytes_max(version) {
             return Err(PeopleRejection::TooLarge);
         }
@@ -148,12 +132,7 @@ impl People {
         Ok(PeopleAcceptance::PersonSaved)
     }
 
-    pub(crate) fn set_roles(
-        &mut self,
-        person: BuyerId,
-        roles: Roles,
-        profile: &Bytes,
-    ) -> PeopleOutcome {
+    pub(crate) fn set_roles(&mut self, person: BuyerId, roles: Roles, profile: &Bytes) -> PeopleOutcome {
         let record = self.remember(person, profile[..].into())?;
         record.roles = roles;
         let loses_passkeys = roles == Roles::default();
@@ -208,11 +187,7 @@ impl People {
     ///
     /// The choice of people does not depend on the version: a restore applies the command before it writes the first snapshot, so no
     /// log contains it, and backups of earlier versions need it too.
-    pub(crate) fn erase_again(
-        &mut self,
-        version: u16,
-        erased: &[(BuyerId, Timestamp)],
-    ) -> PeopleOutcome {
+    pub(crate) fn erase_again(&mut self, version: u16, erased: &[(BuyerId, Timestamp)]) -> PeopleOutcome {
         for &(person, at) in erased {
             let is_applied = self.erased.get(&person).is_some_and(|listed| *listed >= at);
             let record = self.persons.get(&person);

@@ -28,10 +28,7 @@ impl People {
     }
 
     /// The same for each house, and for the reminders without one.
-    pub fn reminder_queues(
-        &self,
-        now: Timestamp,
-    ) -> impl Iterator<Item = impl Iterator<Item = Reminder>> {
+    pub fn reminder_queues(&self, now: Timestamp) -> impl Iterator<Item = impl Iterator<Item = Reminder>> {
         self.owners.queues(Store::Reminders).map(move |queue| {
             let waiting = queue.iter().map(|record| record.to_reminder());
             waiting.take_while(move |reminder| reminder.at <= now)
@@ -81,8 +78,7 @@ impl People {
 
     pub(crate) fn remove_reminder(&mut self, reminder: Reminder) {
         self.reminders_waiting.remove(&reminder);
-        self.reminders_by_person
-            .remove(&(reminder.person, reminder));
+        self.reminders_by_person.remove(&(reminder.person, reminder));
         self.reminders.remove(&reminder);
         self.owners.note_removal(Record::reminder(reminder));
     }

@@ -10,12 +10,7 @@ impl People {
         PRO_FORMAS_PER_ORDER_MAX.min(self.limits.notes_per_order)
     }
 
-    pub(crate) fn add_pro_forma(
-        &mut self,
-        key: (BuyerId, OrderId),
-        invoice: &Note,
-        until: Timestamp,
-    ) -> PeopleOutcome {
+    pub(crate) fn add_pro_forma(&mut self, key: (BuyerId, OrderId), invoice: &Note, until: Timestamp) -> PeopleOutcome {
         if invoice.content.len() > PRO_FORMA_BYTES_MAX {
             return Err(PeopleRejection::TooLarge);
         }
@@ -37,11 +32,7 @@ impl People {
         until: Timestamp,
         removes_source: bool,
     ) -> PeopleOutcome {
-        let Some(source) = self
-            .order_file(person, from)
-            .filter(|_| from != to)
-            .cloned()
-        else {
+        let Some(source) = self.order_file(person, from).filter(|_| from != to).cloned() else {
             return Ok(PeopleAcceptance::OrderFileSaved);
         };
         let (notes_max, pro_formas_max) = (self.limits.notes_per_order, self.pro_formas_max());

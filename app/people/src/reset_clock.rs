@@ -46,11 +46,7 @@ impl People {
 
     fn rewind_sessions(&mut self, rewind: Rewind) {
         for (&id, &(mut session)) in self.sessions.clone().iter() {
-            let left_ms = if session.until > rewind.from {
-                SESSION_MS
-            } else {
-                0
-            };
+            let left_ms = if session.until > rewind.from { SESSION_MS } else { 0 };
             let until = rewind.limit(session.until, left_ms);
             if until != session.until {
                 session.until = until;

@@ -65,12 +65,7 @@ impl People {
     }
 
     /// The kind of an account whose period has ended at `now`, unless something in this store keeps it.
-    pub fn expired_account(
-        &self,
-        person: BuyerId,
-        periods: AccountPeriods,
-        now: Timestamp,
-    ) -> Option<AccountKind> {
+    pub fn expired_account(&self, person: BuyerId, periods: AccountPeriods, now: Timestamp) -> Option<AccountKind> {
         let Activity { at, kind } = self.activity(person)?;
         let period_ms = match kind {
             AccountKind::Unclaimed => periods.unclaimed_ms,
@@ -129,9 +124,6 @@ impl People {
             }
             self.erase(version, person)?;
         }
-        Ok(PeopleAcceptance::ExpiredErased {
-            inactive,
-            unclaimed,
-        })
+        Ok(PeopleAcceptance::ExpiredErased { inactive, unclaimed })
     }
 }

@@ -100,8 +100,7 @@ impl Purpose {
 impl PeopleSecrets {
     /// `derive` returns the cluster's key with this label.
     pub fn new(derive: impl Fn(&str) -> [u8; 32]) -> Self {
-        let mac =
-            |label| Hmac::new_from_slice(&derive(label)).expect("HMAC takes keys of any length");
+        let mac = |label| Hmac::new_from_slice(&derive(label)).expect("HMAC takes keys of any length");
         let seal = UnboundKey::new(&CHACHA20_POLY1305, &derive("people/seal/1"));
         Self {
             person: mac("people/person"),
@@ -143,11 +142,7 @@ impl PeopleSecrets {
         }
         mac.update(&sign_in.0.to_be_bytes());
         let number = first_half(mac.finalize().into_bytes().into());
-        format!(
-            "{:0width$}",
-            number % 10u128.pow(digits.into()),
-            width = digits.into()
-        )
+        format!("{:0width$}", number % 10u128.pow(digits.into()), width = digits.into())
     }
 
     /// Tells networks apart that ask for codes of one address, without telling which they are. Never 0.

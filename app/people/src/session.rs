@@ -9,9 +9,7 @@ use ledger::{BuyerId, Timestamp};
 use crate::limits::SESSION_MS;
 use crate::state::{BY_EXPIRY, BY_PERSON};
 use crate::table::Row;
-use crate::{
-    AccountKind, NewSession, People, PeopleAcceptance, PeopleOutcome, PeopleRejection, StaffRole,
-};
+use crate::{AccountKind, NewSession, People, PeopleAcceptance, PeopleOutcome, PeopleRejection, StaffRole};
 
 /// The hash of the session's renewal secret ([`crate::secrets::session_id`]), so that the store contains nothing by which a
 /// session could be renewed.
@@ -82,10 +80,7 @@ impl People {
     }
 
     /// The same with those that have ended and are still known.
-    pub(crate) fn known_sessions_of(
-        &self,
-        person: BuyerId,
-    ) -> impl Iterator<Item = (SessionId, &Session)> {
+    pub(crate) fn known_sessions_of(&self, person: BuyerId) -> impl Iterator<Item = (SessionId, &Session)> {
         let known = self.sessions.with(BY_PERSON, person.0);
         known.map(|(id, session)| (*id, session))
     }
@@ -109,11 +104,7 @@ impl People {
         let roles = self.persons.get(&person).map(|person| person.roles);
         let has_role = |role| new.is_granted || roles.is_some_and(|roles| roles.contains(role));
         let is_of_house = !new.role.is_none_or(has_role);
-        if is_of_house
-            && !new
-                .role
-                .is_some_and(|role| self.is_member_with(person, role))
-        {
+        if is_of_house && !new.role.is_some_and(|role| self.is_member_with(person, role)) {
             return Err(PeopleRejection::RoleNotGranted);
         }
         let is_used = |challenge| {
@@ -124,9 +115,7 @@ impl People {
             return Err(PeopleRejection::ChallengeUsed);
         }
         let of_person = self.sessions_of(person).count();
-        if of_person < self.limits.sessions_per_person
-            && self.sessions.len() >= self.limits.sessions
-        {
+        if of_person < self.limits.sessions_per_person && self.sessions.len() >= self.limits.sessions {
             return Err(PeopleRejection::Full);
         }
         self.remember(person, profile)?;
@@ -185,9 +174,7 @@ impl People {
     }
 
     pub(crate) fn end_sessions_of(&mut self, person: BuyerId, ends: impl Fn(&Session) -> bool) {
-        let ended = self
-            .sessions_of(person)
-            .filter(|(_, session)| ends(session));
+        let ended = self.sessions_of(person).filter(|(_, session)| ends(session));
         let ended: Vec<SessionId> = ended.map(|(id, _)| id).collect();
         ended.into_iter().for_each(|id| self.end_session(id));
     }

@@ -8,14 +8,12 @@ use bytes::Bytes;
 use ledger::{BuyerId, Timestamp};
 use probes::planted;
 
-use crate::limits::{
-    CODE_DIGITS, CODE_MS, CODE_TRIES, CODES_WINDOW_MS, MAIL_BYTES_MAX, PROFILE_BYTES_MAX,
-};
+use crate::limits::{CODE_DIGITS, CODE_MS, CODE_TRIES, CODES_WINDOW_MS, MAIL_BYTES_MAX, PROFILE_BYTES_MAX};
 use crate::state::BY_PERSON;
 use crate::table::Row;
 use crate::{
-    CODE_QUEUE_VERSION, CodePriority, Mail, NewSession, People, PeopleAcceptance, PeopleOutcome,
-    PeopleRejection, QueuedCode,
+    CODE_QUEUE_VERSION, CodePriority, Mail, NewSession, People, PeopleAcceptance, PeopleOutcome, PeopleRejection,
+    QueuedCode,
 };
 
 /// Chosen by the API server. The code is derived from it.
@@ -40,18 +38,11 @@ pub struct SignIn {
 }
 
 impl Row for SignIn {
-    const INDEXES: &'static [fn(&Self) -> u128] =
-        &[|it| it.person.0, |it| it.requested_at.0.into()];
+    const INDEXES: &'static [fn(&Self) -> u128] = &[|it| it.person.0, |it| it.requested_at.0.into()];
 }
 
 impl SignIn {
-    pub(crate) fn new(
-        person: BuyerId,
-        profile: &Bytes,
-        requested_at: Timestamp,
-        network: u64,
-        digits: u8,
-    ) -> Self {
+    pub(crate) fn new(person: BuyerId, profile: &Bytes, requested_at: Timestamp, network: u64, digits: u8) -> Self {
         Self {
             person,
             profile: Arc::from(&profile[..]),
@@ -116,8 +107,7 @@ impl People {
             .filter(|recent| asked.network == 0 || recent.network == asked.network);
         let of_network: Vec<Timestamp> = of_network.map(|recent| recent.requested_at).collect();
         let is_over = of_network.len() >= priority.part_of(self.limits.codes_per_person)
-            || self.codes_requested(asked.person)
-                >= priority.part_of(self.limits.codes_per_person_of_all);
+            || self.codes_requested(asked.person) >= priority.part_of(self.limits.codes_per_person_of_all);
         let oldest = of_network.into_iter().min();
         let retry_at = oldest.map(|oldest| oldest.plus_ms(CODES_WINDOW_MS));
         retry_at.filter(|_| is_over)
@@ -134,9 +124,7 @@ impl People {
         let person = asked.person;
         if let Some(known) = self.sign_ins.get(&id) {
             return if known.person == person {
-                Ok(PeopleAcceptance::CodeRequested {
-                    until: known.until(),
-                })
+                Ok(PeopleAcceptance::CodeRequested { until: known.until() })
             } else {
                 Err(PeopleRejection::SignInOver)
             };
@@ -144,10 +132,7 @@ impl People {
         if mail.len() > MAIL_BYTES_MAX || asked.profile.len() > PROFILE_BYTES_MAX {
             return Err(PeopleRejection::TooLarge);
         }
-        let code = priority.map(|priority| QueuedCode {
-            sign_in: id,
-            priority,
-        });
+        let code = priority.map(|priority| QueuedCode { sign_in: id, priority });
         let priority = priority.unwrap_or(CodePriority::Ordinary);
         if let Some(retry_at) = self.code_retry_at(&asked, priority) {
             return Err(PeopleRejection::TooManyCodes { retry_at });
@@ -206,10 +191,7 @@ impl People {
         Ok(started)
     }
 
-    pub(crate) fn sign_ins_of(
-        &self,
-        person: BuyerId,
-    ) -> impl Iterator<Item = (&SignInId, &SignIn)> {
+    pub(crate) fn sign_ins_of(&self, person: BuyerId) -> impl Iterator<Item = (&SignInId, &SignIn)> {
         self.sign_ins.with(BY_PERSON, person.0)
     }
 

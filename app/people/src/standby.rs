@@ -71,21 +71,13 @@ impl People {
     }
 
     /// The lists on which somebody is.
-    pub fn standby_of(
-        &self,
-        person: BuyerId,
-    ) -> impl Iterator<Item = (EventId, &StandbyList, &StandbyEntry)> {
+    pub fn standby_of(&self, person: BuyerId) -> impl Iterator<Item = (EventId, &StandbyList, &StandbyEntry)> {
         let lists = self.standby_lists_in_use();
         lists.filter_map(move |(event, list)| Some((event, list, list.entry(person)?)))
     }
 
     /// Adds somebody. Whoever is on the list can change their wish, and keeps their place.
-    pub(crate) fn join_standby(
-        &mut self,
-        event: EventId,
-        person: BuyerId,
-        wish: &StandbyWish,
-    ) -> PeopleOutcome {
+    pub(crate) fn join_standby(&mut self, event: EventId, person: BuyerId, wish: &StandbyWish) -> PeopleOutcome {
         let is_sorted = wish.sections.windows(2).all(|pair| pair[0] < pair[1]);
         if wish.count == 0 || !is_sorted || wish.sections.len() > SECTIONS_PER_EVENT_MAX {
             return Err(PeopleRejection::TooLarge);
@@ -132,12 +124,7 @@ impl People {
     }
 
     /// Ends the wait of people who have no offer, with one mail to each. Whoever has left before gets none.
-    pub(crate) fn end_standby(
-        &mut self,
-        event: EventId,
-        ended: &[StandbyEnd],
-        until: Timestamp,
-    ) -> PeopleOutcome {
+    pub(crate) fn end_standby(&mut self, event: EventId, ended: &[StandbyEnd], until: Timestamp) -> PeopleOutcome {
         let is_large = ended.iter().any(|end| end.mail.len() > MAIL_BYTES_MAX);
         if is_large || ended.len() > PERSONS_PER_COMMAND_MAX {
             return Err(PeopleRejection::TooLarge);
@@ -246,13 +233,7 @@ impl People {
                 list.insert(person, entry);
             }
             StandbyResult::Refused if !entry.is_leaving => {
-                list.insert(
-                    person,
-                    StandbyEntry {
-                        offer: None,
-                        ..entry
-                    },
-                );
+                list.insert(person, StandbyEntry { offer: None, ..entry });
             }
             StandbyResult::Refused | StandbyResult::Over => {
                 list.remove(person);

@@ -35,9 +35,7 @@ impl StandbyWish {
 
     fn overlaps(&self, other: &Self) -> bool {
         let mut sections = self.sections.iter();
-        self.sections.is_empty()
-            || other.sections.is_empty()
-            || sections.any(|section| other.accepts(*section))
+        self.sections.is_empty() || other.sections.is_empty() || sections.any(|section| other.accepts(*section))
     }
 }
 
@@ -156,14 +154,12 @@ impl StandbyList {
     /// and takes everything that suits this person comes first in any case; whoever wants other seats too may.
     pub fn places(&self, person: BuyerId) -> Option<(u32, u32)> {
         let own = self.entries.get(&person)?;
-        let before = |wish: &StandbyWish, line: &BTreeMap<u64, BuyerId>| match (
-            wish.is_accessible,
-            own.wish.is_accessible,
-        ) {
-            (true, false) => line.len(),
-            (false, true) => 0,
-            _ => line.range(..own.number).count(),
-        };
+        let before =
+            |wish: &StandbyWish, line: &BTreeMap<u64, BuyerId>| match (wish.is_accessible, own.wish.is_accessible) {
+                (true, false) => line.len(),
+                (false, true) => 0,
+                _ => line.range(..own.number).count(),
+            };
         let count = |is_meant: &dyn Fn(&StandbyWish) -> bool| {
             let lines = self.waiting.iter().filter(|(wish, _)| is_meant(wish));
             let before = lines.map(|(wish, line)| before(wish, line));
@@ -203,13 +199,7 @@ impl StandbyList {
             && entry.offer.is_some()
         {
             let is_leaving = true;
-            self.insert(
-                person,
-                StandbyEntry {
-                    is_leaving,
-                    ..entry
-                },
-            );
+            self.insert(person, StandbyEntry { is_leaving, ..entry });
         }
     }
 }

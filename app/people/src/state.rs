@@ -5,16 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::Bytes;
 use ledger::{BuyerId, EventId, OrderId, TicketId, Timestamp};
 
-use crate::limits::{
-    CODES_WINDOW_MS, ENDED_SESSION_MS, ERASURE_LISTED_MS, EXPIRED_PER_FURTHER_COMMAND_MAX, Limits,
-};
+use crate::limits::{CODES_WINDOW_MS, ENDED_SESSION_MS, ERASURE_LISTED_MS, EXPIRED_PER_FURTHER_COMMAND_MAX, Limits};
 use crate::owners::Owners;
 use crate::table::{Row, Table};
 use crate::{
-    Activity, Answers, BankRecord, CODE_QUEUE_VERSION, Consent, HouseId, InvoiceAddress, Letter,
-    LetterId, Mail, Member, OrderFile, OrderReview, PendingConsent, PeopleAcceptance,
-    PeopleCommand, PeopleOutcome, Person, Reminder, Session, SessionId, SignIn, SignInId,
-    StandbyList, WalletDeviceId, WalletPass,
+    Activity, Answers, BankRecord, CODE_QUEUE_VERSION, Consent, HouseId, InvoiceAddress, Letter, LetterId, Mail,
+    Member, OrderFile, OrderReview, PendingConsent, PeopleAcceptance, PeopleCommand, PeopleOutcome, Person, Reminder,
+    Session, SessionId, SignIn, SignInId, StandbyList, WalletDeviceId, WalletPass,
 };
 
 /// The indexes of sign-ins, sessions, mails, bank records and consents, as places in [`Row::INDEXES`].
@@ -124,12 +121,7 @@ impl People {
         outcome
     }
 
-    pub(crate) fn decide(
-        &mut self,
-        at: Timestamp,
-        version: u16,
-        command: &PeopleCommand,
-    ) -> PeopleOutcome {
+    pub(crate) fn decide(&mut self, at: Timestamp, version: u16, command: &PeopleCommand) -> PeopleOutcome {
         match command {
             PeopleCommand::RequestCode {
                 sign_in,
@@ -161,25 +153,11 @@ impl People {
                 self.end_sessions_of(*person, |_| true);
                 Ok(PeopleAcceptance::SessionsEnded)
             }
-            PeopleCommand::SetProfile { person, profile } => {
-                self.set_profile(version, *person, profile)
-            }
-            PeopleCommand::AddPerson { person, profile } => {
-                self.add_person(version, *person, profile)
-            }
-            PeopleCommand::SetCustomer {
-                person,
-                order,
-                profile,
-            } => self.set_customer((*person, *order), profile),
-            PeopleCommand::EraseCustomer { person, order } => {
-                self.erase_customer(version, *person, *order)
-            }
-            PeopleCommand::SetRoles {
-                person,
-                roles,
-                profile,
-            } => self.set_roles(*person, *roles, profile),
+            PeopleCommand::SetProfile { person, profile } => self.set_profile(version, *person, profile),
+            PeopleCommand::AddPerson { person, profile } => self.add_person(version, *person, profile),
+            PeopleCommand::SetCustomer { person, order, profile } => self.set_customer((*person, *order), profile),
+            PeopleCommand::EraseCustomer { person, order } => self.erase_customer(version, *person, *order),
+            PeopleCommand::SetRoles { person, roles, profile } => self.set_roles(*person, *roles, profile),
             PeopleCommand::AddPasskey {
                 person,
                 passkey,
@@ -217,22 +195,10 @@ impl People {
                 address,
                 expected,
             } => self.set_invoice_address(*person, *order, address, expected.as_ref()),
-            PeopleCommand::JoinStandby {
-                event,
-                person,
-                wish,
-            } => self.join_standby(*event, *person, wish),
+            PeopleCommand::JoinStandby { event, person, wish } => self.join_standby(*event, *person, wish),
             PeopleCommand::LeaveStandby { event, persons } => self.leave_standby(*event, persons),
-            PeopleCommand::EndStandby {
-                event,
-                ended,
-                until,
-            } => self.end_standby(*event, ended, *until),
-            PeopleCommand::SetStandby {
-                event,
-                rules,
-                expected,
-            } => self.set_standby(*event, *rules, *expected),
+            PeopleCommand::EndStandby { event, ended, until } => self.end_standby(*event, ended, *until),
+            PeopleCommand::SetStandby { event, rules, expected } => self.set_standby(*event, *rules, *expected),
             PeopleCommand::OfferStandby {
                 event,
                 person,
@@ -252,11 +218,7 @@ impl People {
                 note,
                 until,
             } => self.add_note((*person, *order), note, *until),
-            PeopleCommand::RemoveNote {
-                person,
-                order,
-                note,
-            } => self.remove_note((*person, *order), *note),
+            PeopleCommand::RemoveNote { person, order, note } => self.remove_note((*person, *order), *note),
             PeopleCommand::SetMailTo {
                 person,
                 order,
@@ -289,21 +251,13 @@ impl People {
                 removes_source,
             } => self.copy_order_file(*person, [*from, *to], *until, *removes_source),
             PeopleCommand::ForgetOrders { person, orders } => self.forget_orders(*person, orders),
-            PeopleCommand::ForHouse { house, command } => {
-                self.decide_for_house(at, version, *house, command)
-            }
+            PeopleCommand::ForHouse { house, command } => self.decide_for_house(at, version, *house, command),
             PeopleCommand::Remind(reminder) => self.remind(*reminder),
             PeopleCommand::FinishReminders { reminders } => self.finish_reminders(reminders),
             PeopleCommand::Erase { person } => self.erase(version, *person),
-            PeopleCommand::EraseExpired { persons, periods } => {
-                self.erase_expired(version, persons, *periods)
-            }
+            PeopleCommand::EraseExpired { persons, periods } => self.erase_expired(version, persons, *periods),
             PeopleCommand::EraseAgain { erased } => self.erase_again(version, erased),
-            PeopleCommand::SendMail {
-                person,
-                mail,
-                until,
-            } => {
+            PeopleCommand::SendMail { person, mail, until } => {
                 self.queue_mail(*person, mail, *until)?;
                 Ok(PeopleAcceptance::MailQueued)
             }
@@ -326,11 +280,7 @@ impl People {
             PeopleCommand::ResetClock => self.reset_clock(at),
             PeopleCommand::PauseExpiry => self.pause_expiry(),
             PeopleCommand::FinishLetters { results } => self.finish_letters(results),
-            PeopleCommand::AddWalletPass {
-                device,
-                ticket,
-                pass,
-            } => self.add_wallet_pass(*device, *ticket, pass),
+            PeopleCommand::AddWalletPass { device, ticket, pass } => self.add_wallet_pass(*device, *ticket, pass),
             PeopleCommand::RemoveWalletPass { device, ticket } => {
                 self.remove_wallet_pass(*device, *ticket);
                 Ok(PeopleAcceptance::WalletPassesSaved)
@@ -414,11 +364,7 @@ impl People {
             let reminder = self.expired_reminder();
             let pass = self.wallet_passes_by_end.first().copied();
             let pass = pass.filter(|(until, ..)| lasting_expire && *until <= now);
-            let erased = self
-                .erased_by_time
-                .first()
-                .copied()
-                .filter(|_| lasting_expire);
+            let erased = self.erased_by_time.first().copied().filter(|_| lasting_expire);
             let erased = erased.filter(|(at, _)| retention_ends(*at, ERASURE_LISTED_MS));
             if let Some((_, id)) = sign_in {
                 self.remove_sign_in(id);

@@ -127,8 +127,7 @@ fn reason(address: &str) -> NotAnAddress {
     if address.contains(' ') {
         return NotAnAddress::Space;
     }
-    let is_wrong =
-        |letter: &char, others: &str| !letter.is_alphanumeric() && !others.contains(*letter);
+    let is_wrong = |letter: &char, others: &str| !letter.is_alphanumeric() && !others.contains(*letter);
     let mut in_local = local.chars();
     let in_local = in_local.find(|letter| is_wrong(letter, "!#$%&'*+-/=?^_`{|}~."));
     let mut in_domain = domain.chars();

@@ -63,9 +63,7 @@ impl People {
         last: Option<(WalletDeviceId, TicketId)>,
     ) -> impl Iterator<Item = (WalletDeviceId, TicketId, &WalletPass)> {
         use std::ops::Bound::{Excluded, Unbounded};
-        let passes = self
-            .wallet_passes
-            .range((last.map_or(Unbounded, Excluded), Unbounded));
+        let passes = self.wallet_passes.range((last.map_or(Unbounded, Excluded), Unbounded));
         passes.map(|((device, ticket), pass)| (*device, *ticket, pass))
     }
 
@@ -93,27 +91,17 @@ impl People {
         Ok(PeopleAcceptance::WalletPassesSaved)
     }
 
-    pub(crate) fn insert_wallet_pass(
-        &mut self,
-        device: WalletDeviceId,
-        ticket: TicketId,
-        pass: WalletPass,
-    ) {
-        self.wallet_passes_by_person
-            .insert((pass.person, device, ticket));
-        self.wallet_passes_by_end
-            .insert((pass.until, device, ticket));
+    pub(crate) fn insert_wallet_pass(&mut self, device: WalletDeviceId, ticket: TicketId, pass: WalletPass) {
+        self.wallet_passes_by_person.insert((pass.person, device, ticket));
+        self.wallet_passes_by_end.insert((pass.until, device, ticket));
         self.wallet_passes.insert((device, ticket), pass);
     }
 
     pub(crate) fn remove_wallet_pass(&mut self, device: WalletDeviceId, ticket: TicketId) {
         if let Some(pass) = self.wallet_passes.remove(&(device, ticket)) {
-            self.wallet_passes_by_person
-                .remove(&(pass.person, device, ticket));
-            self.wallet_passes_by_end
-                .remove(&(pass.until, device, ticket));
-            self.owners
-                .note_removal(Record::wallet_pass(device, ticket));
+            self.wallet_passes_by_person.remove(&(pass.person, device, ticket));
+            self.wallet_passes_by_end.remove(&(pass.until, device, ticket));
+            self.owners.note_removal(Record::wallet_pass(device, ticket));
         }
     }
 

@@ -15,22 +15,12 @@ fn spellings_of_one_mailbox_have_one_canonical_form() {
         "annsmith+tickets@googlemail.com",
     ];
     for text in same {
-        assert_eq!(
-            canonical(text).as_deref(),
-            Some("annsmith@gmail.com"),
-            "{text}"
-        );
+        assert_eq!(canonical(text).as_deref(), Some("annsmith@gmail.com"), "{text}");
     }
     // An accent that is a letter of its own.
-    assert_eq!(
-        canonical("re\u{301}my@example.org"),
-        canonical("rémy@example.org")
-    );
+    assert_eq!(canonical("re\u{301}my@example.org"), canonical("rémy@example.org"));
     // Another mailbox, for all that is known.
-    assert_eq!(
-        canonical("ann+x@Example.org").as_deref(),
-        Some("ann+x@example.org")
-    );
+    assert_eq!(canonical("ann+x@Example.org").as_deref(), Some("ann+x@example.org"));
     assert_eq!(
         canonical("ann@bücher.example").as_deref(),
         Some("ann@xn--bcher-kva.example")

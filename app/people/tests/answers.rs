@@ -19,10 +19,7 @@ fn answer(person: BuyerId, order: u128, text: &'static str, until: u64) -> Peopl
 }
 
 fn orders(people: &People, person: BuyerId) -> Vec<u128> {
-    people
-        .answers_of(person)
-        .map(|(order, _)| order.0)
-        .collect()
+    people.answers_of(person).map(|(order, _)| order.0).collect()
 }
 
 #[test]
@@ -45,9 +42,7 @@ fn answers_end_at_their_time_or_with_their_person() {
     assert!(people.answers(BuyerId(2), OrderId(1)).is_none());
     assert_eq!(restore(&save(&people)).as_ref(), Ok(&people));
 
-    let nothing = PeopleCommand::FinishMails {
-        numbers: Vec::new(),
-    };
+    let nothing = PeopleCommand::FinishMails { numbers: Vec::new() };
     assert!(people.apply(Timestamp(2_000), NEWEST, &nothing).is_ok());
     assert_eq!(orders(&people, ANN), [1]);
     let erased = people.apply(NOW, NEWEST, &PeopleCommand::Erase { person: ANN });
@@ -62,9 +57,7 @@ fn answers_outlast_a_clock_that_is_corrected_during_a_pause_of_the_expiry() {
     const DAY_MS: u64 = 86_400_000;
     let mut people = People::default();
     let (until, wrong) = (NOW.plus_ms(30 * DAY_MS), NOW.plus_ms(700 * DAY_MS));
-    let nothing = PeopleCommand::FinishMails {
-        numbers: Vec::new(),
-    };
+    let nothing = PeopleCommand::FinishMails { numbers: Vec::new() };
     for (at, command, kept) in [
         (NOW, &answer(ANN, 1, "Ann", until.0), 1),
         (wrong, &PeopleCommand::PauseExpiry, 1),
@@ -87,9 +80,6 @@ fn answers_that_are_too_large_change_nothing() {
         answers: vec![0; ANSWERS_BYTES_MAX + 1].into(),
         until: Timestamp(9_000),
     };
-    assert_eq!(
-        people.apply(NOW, NEWEST, &large),
-        Err(PeopleRejection::TooLarge)
-    );
+    assert_eq!(people.apply(NOW, NEWEST, &large), Err(PeopleRejection::TooLarge));
     assert_eq!(orders(&people, ANN), [0; 0]);
 }

@@ -20,12 +20,7 @@ fn with_people(count: u128) -> People {
     let mut people = People::default();
     for person in (1..=count).map(BuyerId) {
         let profile = Bytes::from_static(b"profile");
-        apply(
-            &mut people,
-            1,
-            &PeopleCommand::AddPerson { person, profile },
-        )
-        .expect("a new person");
+        apply(&mut people, 1, &PeopleCommand::AddPerson { person, profile }).expect("a new person");
     }
     people
 }
@@ -52,31 +47,19 @@ fn stored(people: &People, house: HouseId) -> Option<(u64, &str)> {
 fn a_late_repetition_changes_no_consent_and_undoes_no_revocation() {
     let (mut people, first) = (with_people(1), give(GLOBE, ANN, "first", None));
     assert_eq!(apply(&mut people, 10, &first), SAVED);
-    assert_eq!(
-        apply(&mut people, 11, &give(GLOBE, ANN, "second", None)),
-        SAVED
-    );
+    assert_eq!(apply(&mut people, 11, &give(GLOBE, ANN, "second", None)), SAVED);
     assert_eq!(stored(&people, GLOBE), Some((10, "first")));
     assert_eq!(apply(&mut people, 12, &revoke(ROSE)), SAVED);
     assert_eq!(stored(&people, ROSE), None);
 
     assert_eq!(apply(&mut people, 20, &revoke(GLOBE)), SAVED);
-    assert_eq!(
-        apply(&mut people, 21, &first),
-        Err(PeopleRejection::ConsentRevoked)
-    );
+    assert_eq!(apply(&mut people, 21, &first), Err(PeopleRejection::ConsentRevoked));
     assert_eq!(stored(&people, GLOBE), Some((20, "")));
-    assert_eq!(
-        apply(&mut people, 30, &give(GLOBE, ANN, "third", Some(20))),
-        SAVED
-    );
+    assert_eq!(apply(&mut people, 30, &give(GLOBE, ANN, "third", Some(20))), SAVED);
     assert_eq!(stored(&people, GLOBE), Some((30, "third")));
 
     apply(&mut people, 40, &PeopleCommand::Erase { person: ANN }).expect("an erasure");
-    assert_eq!(
-        apply(&mut people, 41, &first),
-        Err(PeopleRejection::PersonUnknown)
-    );
+    assert_eq!(apply(&mut people, 41, &first), Err(PeopleRejection::PersonUnknown));
     assert_eq!(indexed_records(&people, "news_consents"), 0);
 }
 
@@ -84,10 +67,7 @@ fn a_late_repetition_changes_no_consent_and_undoes_no_revocation() {
 fn a_restore_repeats_revocations_and_keeps_later_consents() {
     let mut people = with_people(1);
     for house in [GLOBE, ROSE] {
-        assert_eq!(
-            apply(&mut people, 10, &give(house, ANN, "first", None)),
-            SAVED
-        );
+        assert_eq!(apply(&mut people, 10, &give(house, ANN, "first", None)), SAVED);
     }
     let mut backup = people.clone();
     assert_eq!(apply(&mut people, 20, &revoke(GLOBE)), SAVED);
@@ -96,10 +76,7 @@ fn a_restore_repeats_revocations_and_keeps_later_consents() {
     assert_eq!(apply(&mut backup, 10, &again), SAVED);
     assert!(backup.consents_of(ANN).eq(people.consents_of(ANN)));
 
-    assert_eq!(
-        apply(&mut backup, 30, &give(GLOBE, ANN, "second", Some(20))),
-        SAVED
-    );
+    assert_eq!(apply(&mut backup, 30, &give(GLOBE, ANN, "second", Some(20))), SAVED);
     assert_eq!(apply(&mut backup, 30, &again), SAVED);
     assert_eq!(stored(&backup, GLOBE), Some((30, "second")));
 
@@ -125,10 +102,7 @@ fn a_house_leaves_room_for_others_and_a_full_table_refuses_no_revocation() {
         assert_eq!(give_to(GLOBE, person), SAVED);
     }
     assert_eq!(give_to(GLOBE, 8), Err(PeopleRejection::Full));
-    assert_eq!(
-        apply(&mut people, 10, &give(ROSE, ANN, "news", None)),
-        SAVED
-    );
+    assert_eq!(apply(&mut people, 10, &give(ROSE, ANN, "news", None)), SAVED);
     assert_eq!(people.consents_from(GLOBE, BuyerId(0)).count(), 7);
     assert_eq!(apply(&mut people, 20, &revoke(GLOBE)), SAVED);
     assert_eq!(stored(&people, GLOBE), Some((20, "")));
@@ -150,11 +124,7 @@ fn a_pending_consent_counts_for_nothing_and_a_restore_applies_revocations_and_er
 
     let at = Timestamp(3);
     let revoked = |house| PeopleCommand::RevokeAgain {
-        revocations: vec![people::Revocation {
-            house,
-            person: ANN,
-            at,
-        }],
+        revocations: vec![people::Revocation { house, person: ANN, at }],
     };
     let erased = PeopleCommand::EraseAgain {
         erased: vec![(ANN, at)],

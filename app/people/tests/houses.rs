@@ -6,8 +6,8 @@ use ledger::version::NEWEST;
 use ledger::{BuyerId, Timestamp};
 use people::limits::MEMBERS_PER_HOUSE_MAX;
 use people::{
-    HouseId, HouseRole, Invitation, NewSession, People, PeopleAcceptance, PeopleCommand,
-    PeopleOutcome, PeopleRejection, SessionId, StaffRole,
+    HouseId, HouseRole, Invitation, NewSession, People, PeopleAcceptance, PeopleCommand, PeopleOutcome,
+    PeopleRejection, SessionId, StaffRole,
 };
 
 const ANN: BuyerId = BuyerId(0xa11);
@@ -90,10 +90,7 @@ fn roles(people: &People) -> Vec<(BuyerId, HouseRole)> {
 #[test]
 fn an_invitation_holds_after_signing_in_and_until_the_member_is_removed() {
     let mut people = People::default();
-    assert_eq!(
-        sign_in(&mut people, BOB, 1),
-        Err(PeopleRejection::RoleNotGranted)
-    );
+    assert_eq!(sign_in(&mut people, BOB, 1), Err(PeopleRejection::RoleNotGranted));
     let invited = invitation(&people, BOB, HouseRole::Sale);
     assert_eq!(apply(&mut people, invited.clone()), SAVED);
     assert_eq!(apply(&mut people, invited.clone()), SAVED, "repeated");
@@ -115,14 +112,8 @@ fn an_invitation_holds_after_signing_in_and_until_the_member_is_removed() {
     assert_eq!(remove(&mut people, BOB), SAVED, "repeated");
     assert!(people.is_session_over(SessionId(1), NOW));
     // A copy of the invitation arrives late.
-    assert_eq!(
-        apply(&mut people, invited),
-        Err(PeopleRejection::MemberChanged)
-    );
-    assert_eq!(
-        sign_in(&mut people, BOB, 2),
-        Err(PeopleRejection::RoleNotGranted)
-    );
+    assert_eq!(apply(&mut people, invited), Err(PeopleRejection::MemberChanged));
+    assert_eq!(sign_in(&mut people, BOB, 2), Err(PeopleRejection::RoleNotGranted));
 }
 
 #[test]
@@ -166,10 +157,7 @@ fn somebody_can_always_do_everything() {
         mail: Bytes::new(),
     };
     let foreign = PeopleCommand::Invite(Box::new(invitation));
-    assert_eq!(
-        apply(&mut people, foreign),
-        Err(PeopleRejection::MemberUnknown)
-    );
+    assert_eq!(apply(&mut people, foreign), Err(PeopleRejection::MemberUnknown));
 }
 
 #[test]

@@ -76,9 +76,7 @@ fn an_address_on_an_invoice_outlives_its_person_and_ends_at_its_time() {
     let erased = people.apply(NOW, NEWEST, &PeopleCommand::Erase { person: ANN });
     assert_eq!(erased, Ok(PeopleAcceptance::PersonErased));
     assert_eq!(orders(&people), [1, 3]);
-    let nothing = PeopleCommand::FinishMails {
-        numbers: Vec::new(),
-    };
+    let nothing = PeopleCommand::FinishMails { numbers: Vec::new() };
     people
         .apply(Timestamp(2_000), NEWEST, &nothing)
         .expect("no mail is finished");
@@ -87,8 +85,6 @@ fn an_address_on_an_invoice_outlives_its_person_and_ends_at_its_time() {
     let large = vec![b'a'; INVOICE_ADDRESS_BYTES_MAX + 1];
     let refused = people.apply(NOW, NEWEST, &address(1, &large, 9_000, true));
     assert_eq!(refused, Err(PeopleRejection::TooLarge));
-    let kept = people
-        .invoice_address(ANN, OrderId(1))
-        .expect("it is stored");
+    let kept = people.invoice_address(ANN, OrderId(1)).expect("it is stored");
     assert_eq!(kept.content, "Ost Ltd");
 }

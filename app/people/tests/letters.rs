@@ -29,9 +29,7 @@ fn result(person: u128, is_sent: bool) -> PeopleCommand {
         person,
         is_sent,
     };
-    PeopleCommand::FinishLetters {
-        results: vec![result],
-    }
+    PeopleCommand::FinishLetters { results: vec![result] }
 }
 
 fn due(people: &People) -> Vec<u128> {
@@ -62,9 +60,7 @@ fn a_letter_goes_to_each_person_once_and_only_when_all_are_known() {
     let letter = people.letter(LETTER).expect("it is kept");
     assert_eq!((letter.people, letter.missed), (4, 2));
 
-    let nothing = PeopleCommand::FinishMails {
-        numbers: Vec::new(),
-    };
+    let nothing = PeopleCommand::FinishMails { numbers: Vec::new() };
     assert!(people.apply(Timestamp(9_000), NEWEST, &nothing).is_ok());
     assert!(people.letter(LETTER).is_none());
     assert_eq!(indexed_records(&people, "announcements"), 0);

@@ -51,10 +51,7 @@ fn notes_and_address_of_an_order_end_together_or_with_their_person() {
     let file = people.order_file(ANN, OrderId(1)).expect("a file");
     let notes: Vec<_> = file.notes.iter().map(|note| (note.id, note.at.0)).collect();
     assert_eq!(notes, [(11, 1_000), (12, 1_200)]);
-    assert_eq!(
-        (&file.mail_to[..], file.until.0),
-        (&b"ann@example.org"[..], 5_000)
-    );
+    assert_eq!((&file.mail_to[..], file.until.0), (&b"ann@example.org"[..], 5_000));
     assert!(people.order_file(ANN, OrderId(3)).is_none(), "it is empty");
     assert_eq!(restore(&save(&people)).as_ref(), Ok(&people));
     let remove = |order, note| PeopleCommand::RemoveNote {
@@ -69,9 +66,7 @@ fn notes_and_address_of_an_order_end_together_or_with_their_person() {
     assert_eq!((file.notes.len(), file.notes[0].id), (1, 12));
     assert_eq!(indexed_records(&people, "order_files"), 2);
 
-    let nothing = PeopleCommand::FinishMails {
-        numbers: Vec::new(),
-    };
+    let nothing = PeopleCommand::FinishMails { numbers: Vec::new() };
     assert!(people.apply(Timestamp(5_000), NEWEST, &nothing).is_ok());
     assert!(people.order_file(ANN, OrderId(1)).is_none());
     assert!(people.order_file(ANN, OrderId(2)).is_some());
@@ -93,15 +88,10 @@ fn a_ticket_is_on_paper_until_it_has_another_code() {
         tickets,
         until: Timestamp(5_000),
     };
-    apply(
-        &mut people,
-        1_000,
-        &print(vec![printed(7, 1), printed(8, 1)]),
-    );
+    apply(&mut people, 1_000, &print(vec![printed(7, 1), printed(8, 1)]));
     apply(&mut people, 1_100, &print(vec![printed(7, 3)]));
     let file = people.order_file(ANN, OrderId(1)).expect("a file");
-    for (ticket, revision, is_printed) in [(7, 1, false), (7, 3, true), (8, 1, true), (8, 2, false)]
-    {
+    for (ticket, revision, is_printed) in [(7, 1, false), (7, 3, true), (8, 1, true), (8, 2, false)] {
         assert_eq!(file.is_printed(TicketId(ticket), revision), is_printed);
     }
     assert_eq!(restore(&save(&people)).as_ref(), Ok(&people));
@@ -129,9 +119,6 @@ fn an_order_has_a_limited_number_of_notes() {
     if let PeopleCommand::AddNote { note, .. } = &mut large {
         note.content = vec![0; NOTE_BYTES_MAX + 1].into();
     }
-    assert_eq!(
-        people.apply(NOW, NEWEST, &large),
-        Err(PeopleRejection::TooLarge)
-    );
+    assert_eq!(people.apply(NOW, NEWEST, &large), Err(PeopleRejection::TooLarge));
     assert!(people.order_file(ANN, OrderId(2)).is_none());
 }

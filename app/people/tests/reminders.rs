@@ -38,35 +38,17 @@ fn a_reminder_is_due_once() {
     assert_eq!(due(&people, 2_002), [1, 2]);
     let reminders = vec![reminder(2_001, 1)];
     // The clock of the new leader is a moment behind.
-    apply(
-        &mut people,
-        1_999,
-        PeopleCommand::FinishReminders { reminders },
-    );
-    apply(
-        &mut people,
-        1_999,
-        PeopleCommand::Remind(reminder(2_001, 1)),
-    );
-    apply(
-        &mut people,
-        2_010,
-        PeopleCommand::Remind(reminder(2_009, 4)),
-    );
+    apply(&mut people, 1_999, PeopleCommand::FinishReminders { reminders });
+    apply(&mut people, 1_999, PeopleCommand::Remind(reminder(2_001, 1)));
+    apply(&mut people, 2_010, PeopleCommand::Remind(reminder(2_009, 4)));
     assert_eq!(due(&people, 3_000), [2, 3]);
     assert!(!people.is_reminder_waiting(&reminder(2_001, 1)));
     assert_eq!(restore(&save(&people)).as_ref(), Ok(&people));
 
-    apply(
-        &mut people,
-        2_020,
-        PeopleCommand::Erase { person: BuyerId(2) },
-    );
+    apply(&mut people, 2_020, PeopleCommand::Erase { person: BuyerId(2) });
     assert_eq!(due(&people, 3_000), [3]);
     let end = 2_001 + REMINDER_KNOWN_MS;
-    let nothing = PeopleCommand::FinishMails {
-        numbers: Vec::new(),
-    };
+    let nothing = PeopleCommand::FinishMails { numbers: Vec::new() };
     apply(&mut people, end, nothing);
     assert_eq!(indexed_records(&people, "reminders"), 1);
 }

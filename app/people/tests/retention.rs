@@ -4,8 +4,8 @@ use bytes::Bytes;
 use ledger::{BuyerId, OrderId, Timestamp};
 use people::limits::{CODE_MS, ENDED_SESSION_MS, SESSION_MS};
 use people::{
-    AccountPeriods, HouseId, HouseRole, Invitation, NewSession, People, PeopleCommand, Roles,
-    SessionId, SignInId, StaffRole,
+    AccountPeriods, HouseId, HouseRole, Invitation, NewSession, People, PeopleCommand, Roles, SessionId, SignInId,
+    StaffRole,
 };
 
 const DAY: u64 = 24 * 3_600_000;

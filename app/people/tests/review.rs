@@ -30,11 +30,7 @@ fn the_latest_decision_counts_until_its_end_and_also_without_the_account() {
     let due = |people: &People| people.reminders_due(Timestamp(5_000)).count();
     assert_eq!(due(&people), 1, "the mail with the tickets");
 
-    let erased = people.apply(
-        Timestamp(1_100),
-        NEWEST,
-        &PeopleCommand::Erase { person: ANN },
-    );
+    let erased = people.apply(Timestamp(1_100), NEWEST, &PeopleCommand::Erase { person: ANN });
     assert_eq!(erased, Ok(PeopleAcceptance::PersonErased));
     assert!(people.order_review(ORDER).is_some());
     assert_eq!(due(&people), 0, "there is no address any more");
@@ -42,9 +38,7 @@ fn the_latest_decision_counts_until_its_end_and_also_without_the_account() {
     decide(&mut people, 1_200, None, 8_000);
     let review = people.order_review(ORDER).expect("a decision");
     assert_eq!((review.delivery, review.until.0), (None, 8_000));
-    let nothing = PeopleCommand::FinishMails {
-        numbers: Vec::new(),
-    };
+    let nothing = PeopleCommand::FinishMails { numbers: Vec::new() };
     assert!(people.apply(Timestamp(8_000), NEWEST, &nothing).is_ok());
     assert!(people.order_review(ORDER).is_none());
     assert_eq!(indexed_records(&people, "order_reviews"), 0);

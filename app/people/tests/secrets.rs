@@ -25,11 +25,7 @@ fn sealed_data_opens_only_with_its_key_and_purpose_and_undamaged() {
         let mut damaged = sealed.to_vec();
         damaged[at] ^= 1;
         assert_eq!(ours.open(Purpose::Profile, &damaged), None, "byte {at}");
-        assert_eq!(
-            ours.open(Purpose::Profile, &sealed[..at]),
-            None,
-            "length {at}"
-        );
+        assert_eq!(ours.open(Purpose::Profile, &sealed[..at]), None, "length {at}");
     }
 }
 

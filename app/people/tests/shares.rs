@@ -7,8 +7,8 @@ use people::codec::{restore, save};
 use people::limits::Limits;
 use people::shares::{Usage, in_turns};
 use people::{
-    HouseId, InvoiceAddress, LetterId, LetterPart, People, PeopleCommand, PeopleOutcome, Reminder,
-    StandbyWish, WalletDeviceId, WalletPass,
+    HouseId, InvoiceAddress, LetterId, LetterPart, People, PeopleCommand, PeopleOutcome, Reminder, StandbyWish,
+    WalletDeviceId, WalletPass,
 };
 
 use crate::common::{NOW, cap};

@@ -5,13 +5,12 @@ use bytes::Bytes;
 use ledger::version::NEWEST;
 use ledger::{BuyerId, Timestamp};
 use people::limits::{
-    CODE_MS, CODE_TRIES, CODES_PER_PERSON_MAX, CODES_PER_PERSON_OF_ALL, CODES_WINDOW_MS, Limits,
-    SESSION_MS,
+    CODE_MS, CODE_TRIES, CODES_PER_PERSON_MAX, CODES_PER_PERSON_OF_ALL, CODES_WINDOW_MS, Limits, SESSION_MS,
 };
 use people::secrets::{PeopleSecrets, session_id_at};
 use people::{
-    CodePriority, HouseId, NewSession, Passkey, People, PeopleAcceptance, PeopleCommand,
-    PeopleOutcome, PeopleRejection, Roles, SessionId, SignInId, StaffRole,
+    CodePriority, HouseId, NewSession, Passkey, People, PeopleAcceptance, PeopleCommand, PeopleOutcome,
+    PeopleRejection, Roles, SessionId, SignInId, StaffRole,
 };
 
 const ANN: BuyerId = BuyerId(0xa11);
@@ -132,16 +131,8 @@ fn a_code_works_once_within_its_time_and_its_tries() {
         Err(PeopleRejection::CodeWrong { tries_left })
     );
     assert_eq!(store.enter(1, true, 10), started(ANN, START + SESSION_MS));
-    assert_eq!(
-        store.enter(1, true, 10),
-        started(ANN, START + SESSION_MS),
-        "repeated"
-    );
-    assert_eq!(
-        store.enter(1, true, 11),
-        Err(PeopleRejection::SignInOver),
-        "used"
-    );
+    assert_eq!(store.enter(1, true, 10), started(ANN, START + SESSION_MS), "repeated");
+    assert_eq!(store.enter(1, true, 11), Err(PeopleRejection::SignInOver), "used");
     assert_eq!(store.enter(1, false, 11), Err(PeopleRejection::SignInOver));
 
     store.request(2, ANN).expect("a second code");
@@ -159,11 +150,7 @@ fn a_code_works_once_within_its_time_and_its_tries() {
     store.now += CODE_MS - 1;
     assert!(store.enter(3, false, 13) != Err(PeopleRejection::SignInOver));
     store.now += 1;
-    assert_eq!(
-        store.enter(3, true, 13),
-        Err(PeopleRejection::SignInOver),
-        "expired"
-    );
+    assert_eq!(store.enter(3, true, 13), Err(PeopleRejection::SignInOver), "expired");
     assert_eq!(
         store.enter(99, true, 13),
         Err(PeopleRejection::SignInOver),
@@ -183,9 +170,7 @@ fn an_address_gets_a_limited_number_of_codes_and_others_are_not_affected() {
     assert_eq!(store.request(100, ANN), refused);
     store.request(101, BOB).expect("another address");
     store.now = retry_at.0;
-    store
-        .request(100, ANN)
-        .expect("the first code has left the window");
+    store.request(100, ANN).expect("the first code has left the window");
     assert!(matches!(
         store.request(102, ANN),
         Err(PeopleRejection::TooManyCodes { .. })
@@ -200,23 +185,14 @@ fn sessions_end_one_by_one_everywhere_with_their_role_and_by_themselves() {
         profile: Bytes::from_static(b"profile"),
         session: new_session(id, role),
     };
-    let lives = |store: &Store, id| {
-        store
-            .people
-            .session(SessionId(id), Timestamp(store.now))
-            .is_some()
-    };
+    let lives = |store: &Store, id| store.people.session(SessionId(id), Timestamp(store.now)).is_some();
     for (id, person) in [(1, ANN), (2, ANN), (3, BOB)] {
         store.apply(start(id, person, None)).expect("a session");
     }
     let session = SessionId(1);
-    store
-        .apply(PeopleCommand::EndSession { session })
-        .expect("ended");
+    store.apply(PeopleCommand::EndSession { session }).expect("ended");
     assert_eq!((lives(&store, 1), lives(&store, 2)), (false, true));
-    store
-        .apply(PeopleCommand::EndSessions { person: ANN })
-        .expect("ended");
+    store.apply(PeopleCommand::EndSessions { person: ANN }).expect("ended");
     assert_eq!((lives(&store, 2), lives(&store, 3)), (false, true));
     // Sessions of one millisecond stay together.
     let (ended, next) = store.people.ended_sessions(Timestamp(0), 1);
@@ -259,9 +235,7 @@ fn a_late_repetition_of_a_sign_in_does_not_start_an_ended_session_again() {
     store.enter(1, true, 10).expect("a session");
     store.apply(at_provider.clone()).expect("a session");
     store.now += 1_000;
-    store
-        .apply(PeopleCommand::EndSessions { person: ANN })
-        .expect("ended");
+    store.apply(PeopleCommand::EndSessions { person: ANN }).expect("ended");
     // The network can deliver a forwarded command twice, much later.
     let over = Err(PeopleRejection::SignInOver);
     assert_eq!(store.enter(1, true, 10), over);
@@ -298,15 +272,10 @@ fn an_erased_person_leaves_only_an_entry_in_the_list_that_a_restore_applies_agai
     store.request(2, ANN).expect("a code whose mail waits");
     let backup = store.people.clone();
     store.now += 5;
-    store
-        .apply(PeopleCommand::Erase { person: ANN })
-        .expect("erased");
+    store.apply(PeopleCommand::Erase { person: ANN }).expect("erased");
     let people = &store.people;
     assert!(people.person(ANN).is_none() && people.sessions_of(ANN).count() == 0);
-    assert_eq!(
-        (people.mails().count(), people.sign_in(SignInId(2))),
-        (0, None)
-    );
+    assert_eq!((people.mails().count(), people.sign_in(SignInId(2))), (0, None));
     let erased: Vec<_> = people.erased().collect();
     assert_eq!(erased, [(ANN, Timestamp(START + 5))]);
 
@@ -333,11 +302,7 @@ fn mails_wait_until_they_are_finished_or_useless() {
     store.apply(finish.clone()).expect("finished");
     store.apply(finish).expect("repeated");
     assert_eq!(
-        store
-            .people
-            .mails()
-            .map(|(number, _)| number)
-            .collect::<Vec<_>>(),
+        store.people.mails().map(|(number, _)| number).collect::<Vec<_>>(),
         numbers[2..]
     );
     store.now += CODE_MS;
@@ -352,13 +317,7 @@ fn last_codes_have_their_own_queue_and_leave_half_of_each_limit() {
     use CodePriority::{Last, Ordinary};
     let usual = Limits::default();
     let cases = [
-        (
-            Limits {
-                sign_ins: 6,
-                ..usual
-            },
-            false,
-        ),
+        (Limits { sign_ins: 6, ..usual }, false),
         (Limits { mails: 6, ..usual }, false),
         (usual, true),
     ];
@@ -407,9 +366,7 @@ fn the_store_keeps_less_and_prunes_in_smaller_steps_from_version_6_on() {
         for _ in 0..3 {
             apply(
                 START + CODES_WINDOW_MS,
-                PeopleCommand::FinishMails {
-                    numbers: Vec::new(),
-                },
+                PeopleCommand::FinishMails { numbers: Vec::new() },
             );
         }
         let gone = (0..200).filter(|id| people.sign_in(SignInId(*id)).is_none());
@@ -474,11 +431,7 @@ fn a_removed_passkey_stays_removed() {
     };
     let ids = |store: &Store| -> Vec<Bytes> {
         let person = store.people.person(ANN).expect("Ann");
-        person
-            .passkeys
-            .iter()
-            .map(|known| known.id.clone())
-            .collect()
+        person.passkeys.iter().map(|known| known.id.clone()).collect()
     };
     assert_eq!(store.apply(add(b"lost")), Ok(PeopleAcceptance::PersonSaved));
     let remove = PeopleCommand::RemovePasskey {
@@ -516,9 +469,7 @@ fn a_restore_erases_a_buyer_without_a_profile_and_keeps_later_answers() {
     let before = store.people.clone();
     assert!(before.has_personal_data(), "a restore asks for the list");
     store.now += 5;
-    store
-        .apply(PeopleCommand::Erase { person: ANN })
-        .expect("erased");
+    store.apply(PeopleCommand::Erase { person: ANN }).expect("erased");
     store.now += 5;
     store.apply(answer).expect("saved");
     let erased = store.people.erased().collect();

@@ -5,8 +5,8 @@ use bytes::Bytes;
 use ledger::version::NEWEST;
 use ledger::{BuyerId, EventId, OrderId, SectionNo, Timestamp};
 use people::{
-    People, PeopleAcceptance, PeopleCommand, PeopleOutcome, PeopleRejection, StandbyEnd,
-    StandbyResult, StandbyRules, StandbyWish,
+    People, PeopleAcceptance, PeopleCommand, PeopleOutcome, PeopleRejection, StandbyEnd, StandbyResult, StandbyRules,
+    StandbyWish,
 };
 
 const EVENT: EventId = EventId(7);
@@ -41,14 +41,7 @@ fn wish(count: u8, is_together: bool, sections: &[u16]) -> StandbyWish {
 
 fn join(people: &mut People, person: BuyerId, wish: StandbyWish) -> PeopleOutcome {
     let event = EVENT;
-    apply(
-        people,
-        PeopleCommand::JoinStandby {
-            event,
-            person,
-            wish,
-        },
-    )
+    apply(people, PeopleCommand::JoinStandby { event, person, wish })
 }
 
 fn leave(people: &mut People, person: BuyerId) {
@@ -67,12 +60,7 @@ fn offer(people: &mut People, person: BuyerId, order: u128) -> PeopleOutcome {
     apply(people, command)
 }
 
-fn record(
-    people: &mut People,
-    person: BuyerId,
-    order: u128,
-    result: StandbyResult,
-) -> PeopleOutcome {
+fn record(people: &mut People, person: BuyerId, order: u128, result: StandbyResult) -> PeopleOutcome {
     let command = PeopleCommand::RecordStandby {
         event: EVENT,
         person,
@@ -87,9 +75,7 @@ fn record(
 fn line(people: &People) -> Vec<BuyerId> {
     let list = people.standby_list(EVENT).expect("a list");
     let waiting = list.entries().filter(|(_, entry)| entry.offer.is_none());
-    let mut waiting: Vec<_> = waiting
-        .map(|(person, entry)| (entry.number, person))
-        .collect();
+    let mut waiting: Vec<_> = waiting.map(|(person, entry)| (entry.number, person)).collect();
     waiting.sort();
     waiting.into_iter().map(|(_, person)| person).collect()
 }
@@ -204,9 +190,7 @@ fn an_account_that_is_erased_during_an_offer_gets_no_mail_and_leaves_no_seats_be
     }
     let list = people.standby_list(EVENT).expect("a list");
     let left = list.entries();
-    let left: Vec<_> = left
-        .map(|(person, entry)| (person, entry.is_leaving))
-        .collect();
+    let left: Vec<_> = left.map(|(person, entry)| (person, entry.is_leaving)).collect();
     assert_eq!(left, [(ANN, true)]);
     assert_eq!(record(&mut people, ANN, 1, StandbyResult::Held), SAVED);
     assert_eq!(people.mails_waiting(), 0);

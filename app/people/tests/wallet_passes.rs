@@ -5,10 +5,7 @@ use ledger::version::NEWEST;
 use ledger::{BuyerId, TicketId, Timestamp};
 use people::codec::{restore, save};
 use people::limits::WALLET_PASSES_PER_PERSON_MAX;
-use people::{
-    PassNotice, People, PeopleAcceptance, PeopleCommand, PeopleRejection, WalletDeviceId,
-    WalletPass,
-};
+use people::{PassNotice, People, PeopleAcceptance, PeopleCommand, PeopleRejection, WalletDeviceId, WalletPass};
 
 use crate::common::{ANN, NOW, indexed_records};
 
@@ -62,11 +59,7 @@ fn a_phone_is_known_until_it_removes_the_ticket_or_its_buyer_or_the_event_is_gon
         is_gone,
     };
     let notices = vec![notice(1, 7, false), notice(2, 7, true), notice(4, 7, false)];
-    apply(
-        &mut people,
-        2_000,
-        &PeopleCommand::RecordPassNotices { notices },
-    );
+    apply(&mut people, 2_000, &PeopleCommand::RecordPassNotices { notices });
     assert_eq!(known(&people), [(1, 7, 6), (2, 9, 5)]);
     let remove = PeopleCommand::RemoveWalletPass {
         device: WalletDeviceId(2),

@@ -18,8 +18,7 @@ pub struct Backoff {
 impl Backoff {
     pub async fn wait(&mut self, error: &Error) {
         let text = error.to_string();
-        let is_logged =
-            |(logged, at): &(String, Instant)| *logged == text && at.elapsed() < REMINDER;
+        let is_logged = |(logged, at): &(String, Instant)| *logged == text && at.elapsed() < REMINDER;
         if !self.logged.as_ref().is_some_and(is_logged) {
             tracing::warn!("{text}; trying again");
             self.logged = Some((text, Instant::now()));

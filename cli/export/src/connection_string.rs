@@ -12,17 +12,12 @@ const EXPECTED: &str = "expected postgres://USER:PASSWORD@HOST/DATABASE, or keyw
 
 /// `is_keyword` tells a parameter with an `@` from a password with a `?`.
 pub fn parse(text: &str, is_keyword: impl Fn(&str) -> bool) -> Result<Pairs, &'static str> {
-    let url = text
-        .strip_prefix("postgres://")
-        .or(text.strip_prefix("postgresql://"));
+    let url = text.strip_prefix("postgres://").or(text.strip_prefix("postgresql://"));
     let pairs = match url {
         Some(rest) => parse_url(rest, is_keyword)?,
         None => parse_pairs(text).ok_or(EXPECTED)?,
     };
-    let is_word = |name: &str| {
-        name.bytes()
-            .all(|byte| byte.is_ascii_lowercase() || byte == b'_')
-    };
+    let is_word = |name: &str| name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_');
     if pairs.iter().all(|(name, _)| is_word(name)) {
         Ok(pairs)
     } else {
@@ -72,9 +67,7 @@ fn is_credentials(text: &str, is_keyword: impl Fn(&str) -> bool) -> bool {
     let (path, query) = split_or_end(text, '?');
     let parameter = query.split_once('=');
     let is_in_query = parameter.is_some_and(|(name, _)| path.contains('/') || is_keyword(name));
-    let is_in_path = text
-        .split_once('/')
-        .is_some_and(|(head, _)| !head.contains(':'));
+    let is_in_path = text.split_once('/').is_some_and(|(head, _)| !head.contains(':'));
     !is_in_query && !is_in_path
 }
 

@@ -37,9 +37,7 @@ pub async fn run(client: &Client, nodes: &mut Nodes) -> Result<String, Error> {
     }
     drop(progress);
     tracing::info!("all rows are received; filling the tables and their indexes");
-    client
-        .batch_execute("BEGIN; SET LOCAL work_mem = '64MB'")
-        .await?;
+    client.batch_execute("BEGIN; SET LOCAL work_mem = '64MB'").await?;
     for table in copied_tables() {
         let (name, key, columns) = (table.name, table.key.join(", "), table.columns.join(", "));
         // Of a row that was received twice, either version will do: if they differ, a fact after the cursor replaces it.

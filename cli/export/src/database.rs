@@ -39,12 +39,9 @@ impl Database {
         let login = async {
             let first = self.config.connect(self.tls.clone()).await;
             // `pg_hba.conf` can allow a user only without TLS.
-            let is_rejected = |error: &tokio_postgres::Error| {
-                error.code() == Some(&SqlState::INVALID_AUTHORIZATION_SPECIFICATION)
-            };
-            if self.config.get_ssl_mode() != SslMode::Prefer
-                || !first.as_ref().is_err_and(is_rejected)
-            {
+            let is_rejected =
+                |error: &tokio_postgres::Error| error.code() == Some(&SqlState::INVALID_AUTHORIZATION_SPECIFICATION);
+            if self.config.get_ssl_mode() != SslMode::Prefer || !first.as_ref().is_err_and(is_rejected) {
                 return first;
             }
             let mut plain = self.config.clone();
@@ -52,9 +49,7 @@ impl Database {
             plain.connect(self.tls.clone()).await.or(first)
         };
         let silent = |_| Error::Unavailable("it does not answer".to_owned());
-        let (client, connection) = tokio::time::timeout(LOGIN_TIMEOUT, login)
-            .await
-            .map_err(silent)??;
+        let (client, connection) = tokio::time::timeout(LOGIN_TIMEOUT, login).await.map_err(silent)??;
         tokio::spawn(async move {
             if let Err(error) = connection.await {
                 let error = with_cause(&error);
@@ -78,9 +73,7 @@ pub fn configure(
     let root = root_cert.or(parameters.get("sslrootcert").map(Path::new));
     let root = root.or(in_home.as_deref().filter(|file| file.exists()));
     let is_socket = |host: &Host| !matches!(host, Host::Tcp(_));
-    let (ssl_mode, verification) = if config.get_hosts().iter().all(is_socket)
-        && config.get_hostaddrs().is_empty()
-    {
+    let (ssl_mode, verification) = if config.get_hosts().iter().all(is_socket) && config.get_hostaddrs().is_empty() {
         (SslMode::Disable, Verification::None)
     } else {
         tls_level(&parameters, root, is_local(&config)).map_err(|why| invalid(why.to_owned()))?
@@ -96,10 +89,7 @@ fn config_with_defaults(parameters: &Parameters) -> Result<Config, String> {
         return Err("it names no host, or directory of a Unix socket".to_owned());
     }
     // libpq counts milliseconds, and the driver would read seconds.
-    let silence_ms = parameters
-        .get("tcp_user_timeout")
-        .map(str::parse::<u64>)
-        .transpose();
+    let silence_ms = parameters.get("tcp_user_timeout").map(str::parse::<u64>).transpose();
     match silence_ms.map_err(|_| "tcp_user_timeout must be a number of milliseconds")? {
         None | Some(0) => config.tcp_user_timeout(SILENCE_MAX),
         Some(ms) => config.tcp_user_timeout(Duration::from_millis(ms)),
@@ -114,11 +104,7 @@ fn config_with_defaults(parameters: &Parameters) -> Result<Config, String> {
         config.connect_timeout(CONNECT_TIMEOUT);
     }
     if config.get_application_name().is_none() {
-        config.application_name(
-            parameters
-                .get("fallback_application_name")
-                .unwrap_or("usher export"),
-        );
+        config.application_name(parameters.get("fallback_application_name").unwrap_or("usher export"));
     }
     Ok(config)
 }
@@ -126,9 +112,7 @@ fn config_with_defaults(parameters: &Parameters) -> Result<Config, String> {
 /// Whether all servers are on this machine. Addresses replace the hosts' names.
 fn is_local(config: &Config) -> bool {
     let is_loopback = |host: &Host| match host {
-        Host::Tcp(name) => {
-            name == "localhost" || name.parse().is_ok_and(|ip: IpAddr| ip.is_loopback())
-        }
+        Host::Tcp(name) => name == "localhost" || name.parse().is_ok_and(|ip: IpAddr| ip.is_loopback()),
         Host::Unix(_) => true,
     };
     match config.get_hostaddrs() {
@@ -160,9 +144,7 @@ fn tls_level<'a>(
         ("require" | "verify-ca", Some(file)) => (SslMode::Require, Verification::Authority(file)),
         ("verify-ca", None) => return Err("sslmode=verify-ca needs --root-cert"),
         _ => {
-            return Err(
-                "sslmode must be disable, allow, prefer, require, verify-ca or verify-full",
-            );
+            return Err("sslmode must be disable, allow, prefer, require, verify-ca or verify-full");
         }
     })
 }

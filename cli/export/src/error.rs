@@ -28,9 +28,7 @@ pub enum Error {
     NewerSchema { found: i32, supported: i32 },
     #[error("the database has the encoding {0}: create one with ENCODING 'UTF8'")]
     Encoding(String),
-    #[error(
-        "the database is read-only: connect to the primary, and check default_transaction_read_only"
-    )]
+    #[error("the database is read-only: connect to the primary, and check default_transaction_read_only")]
     ReadOnly,
     #[error(
         "the URL leads to a pooler in transaction or statement mode, and the exporter needs a session of its own: connect to the database directly, or through a pooler in session mode"
@@ -52,11 +50,7 @@ impl Error {
     pub(crate) fn is_temporary(&self) -> bool {
         matches!(
             self,
-            Self::Node(_)
-                | Self::ReadOnly
-                | Self::Full(_)
-                | Self::Blocked(_)
-                | Self::Unavailable(_)
+            Self::Node(_) | Self::ReadOnly | Self::Full(_) | Self::Blocked(_) | Self::Unavailable(_)
         )
     }
 }

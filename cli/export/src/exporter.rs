@@ -77,9 +77,7 @@ impl Exporter {
             let result = self.session().await;
             self.metrics.update(|values| values.is_active = false);
             match result {
-                Err(error) if error.is_temporary() && !self.is_once => {
-                    self.backoff.wait(&error).await
-                }
+                Err(error) if error.is_temporary() && !self.is_once => self.backoff.wait(&error).await,
                 result => return result,
             }
         }
@@ -173,9 +171,7 @@ impl Exporter {
                 result => result?,
             };
             self.metrics.update(|values| values.lag_facts = view.behind);
-            if view.cursor != cursor
-                || written_at.is_none_or(|at| at.elapsed() > IDLE_WRITE_INTERVAL)
-            {
+            if view.cursor != cursor || written_at.is_none_or(|at| at.elapsed() > IDLE_WRITE_INTERVAL) {
                 changes::write(client, &mut self.nodes, &view, requested_at).await?;
                 written_at = Some(Instant::now());
             }

@@ -49,9 +49,7 @@ impl Metrics {
 
     fn text(&self) -> String {
         let values = *self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let gauge = |name, help, value: f64| {
-            format!("# HELP {name} {help}\n# TYPE {name} gauge\n{name} {value}\n")
-        };
+        let gauge = |name, help, value: f64| format!("# HELP {name} {help}\n# TYPE {name} gauge\n{name} {value}\n");
         let gauges = [
             gauge(
                 "usher_export_lag_seconds",

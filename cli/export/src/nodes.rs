@@ -35,9 +35,7 @@ impl Nodes {
             port.is_some_and(|port| port.parse::<u16>().is_ok())
         };
         if addresses.is_empty() || addresses.iter().filter(has_port).count() < addresses.len() {
-            return Err(Error::Invalid(
-                "--admin: expected HOST:PORT,HOST:PORT,...".to_owned(),
-            ));
+            return Err(Error::Invalid("--admin: expected HOST:PORT,HOST:PORT,...".to_owned()));
         }
         Ok(Self {
             addresses,
@@ -57,19 +55,12 @@ impl Nodes {
 
     pub async fn changes(&mut self, cursor: &str) -> Result<ChangesView, Error> {
         let timeout = self.timeout.unwrap_or(CHANGES_TIMEOUT);
-        self.get_within(&path("changes", cursor), Some(timeout))
-            .await
+        self.get_within(&path("changes", cursor), Some(timeout)).await
     }
 
-    pub async fn sections(
-        &mut self,
-        cursor: &str,
-        event: &str,
-        numbers: &[u16],
-    ) -> Result<Page, Error> {
+    pub async fn sections(&mut self, cursor: &str, event: &str, numbers: &[u16]) -> Result<Page, Error> {
         let (path, numbers) = (path("sections", cursor), list(numbers));
-        self.get(&format!("{path}&event={event}&numbers={numbers}"))
-            .await
+        self.get(&format!("{path}&event={event}&numbers={numbers}")).await
     }
 
     pub async fn buckets(&mut self, cursor: &str) -> Result<Vec<Bucket>, Error> {
@@ -85,11 +76,7 @@ impl Nodes {
         self.get_within(path, self.timeout).await
     }
 
-    async fn get_within<T: DeserializeOwned>(
-        &mut self,
-        path: &str,
-        timeout: Option<Duration>,
-    ) -> Result<T, Error> {
+    async fn get_within<T: DeserializeOwned>(&mut self, path: &str, timeout: Option<Duration>) -> Result<T, Error> {
         let (started, mut backoff, mut failures) = (Instant::now(), Backoff::default(), 0);
         loop {
             let error = match self.ask(path).await {
@@ -131,12 +118,8 @@ impl Nodes {
         Err(match status {
             _ if is(Code::CURSOR_FOREIGN) => Error::OtherCluster { node },
             _ if is(Code::FEED_REWOUND) => Error::CopyNeeded("the cluster was restored".to_owned()),
-            _ if is(Code::FEED_GONE) => {
-                Error::CopyNeeded("the feed no longer reaches back to the cursor".to_owned())
-            }
-            _ if is(Code::CURSOR_INVALID) => {
-                Error::CopyNeeded("the cursor is not a position in the feed".to_owned())
-            }
+            _ if is(Code::FEED_GONE) => Error::CopyNeeded("the feed no longer reaches back to the cursor".to_owned()),
+            _ if is(Code::CURSOR_INVALID) => Error::CopyNeeded("the cursor is not a position in the feed".to_owned()),
             401 | 403 => Error::Unauthorized { node, reason },
             404 => {
                 let answer = "404: it is not an admin listener";

@@ -73,12 +73,7 @@ impl Parameters {
     /// # Errors
     /// What is invalid or not supported, without a value.
     pub fn read(text: &str, variable: impl Fn(&str) -> Option<String>) -> Result<Self, String> {
-        let keyword = |name: &str| {
-            PARAMETERS
-                .iter()
-                .map(|it| it.0)
-                .find(|keyword| *keyword == name)
-        };
+        let keyword = |name: &str| PARAMETERS.iter().map(|it| it.0).find(|keyword| *keyword == name);
         let mut given = BTreeMap::new();
         for (name, value) in connection_string::parse(text, |name| keyword(name).is_some())? {
             let (name, value) = match (name.as_str(), value.as_str()) {
@@ -98,8 +93,7 @@ impl Parameters {
             };
             match support {
                 Driver | Own => drop(values.insert(keyword, value)),
-                Unsupported(allowed) | Protection(allowed) if allowed.contains(&value.as_str()) => {
-                }
+                Unsupported(allowed) | Protection(allowed) if allowed.contains(&value.as_str()) => {}
                 Unsupported(_) if source != keyword => {
                     tracing::warn!("{source} is not supported, and is ignored")
                 }
@@ -107,10 +101,7 @@ impl Parameters {
                     return Err(format!("{source} is not supported"));
                 }
                 Unsupported(allowed) | Protection(allowed) => {
-                    return Err(format!(
-                        "{source} is supported only as {}",
-                        allowed.join(" or ")
-                    ));
+                    return Err(format!("{source} is supported only as {}", allowed.join(" or ")));
                 }
             }
         }

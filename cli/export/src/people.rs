@@ -29,12 +29,7 @@ impl People {
     }
 
     /// Does a limited amount of work, so that changes of orders do not wait. Returns whether nothing is left for now.
-    pub async fn step(
-        &mut self,
-        client: &Client,
-        nodes: &mut Nodes,
-        cursor: &str,
-    ) -> Result<bool, Error> {
+    pub async fn step(&mut self, client: &Client, nodes: &mut Nodes, cursor: &str) -> Result<bool, Error> {
         let is_old = |at: Instant| at.elapsed() > COMPARISON_INTERVAL;
         if self.is_wanted && self.outdated.is_empty() && self.compared_at.is_none_or(is_old) {
             self.outdated = outdated(client, nodes.buckets(cursor).await?).await?;
@@ -65,16 +60,9 @@ async fn outdated(client: &Client, present: Vec<Bucket>) -> Result<Vec<u16>, Err
     Ok(outdated.into_iter().chain(stored.into_keys()).collect())
 }
 
-async fn write(
-    client: &Client,
-    nodes: &mut Nodes,
-    cursor: &str,
-    numbers: &[u16],
-) -> Result<(), Error> {
+async fn write(client: &Client, nodes: &mut Nodes, cursor: &str, numbers: &[u16]) -> Result<(), Error> {
     let view = nodes.people(cursor, numbers).await?;
-    let ids = numbers
-        .iter()
-        .map(|number| Bucket::ids(*number).into_inner());
+    let ids = numbers.iter().map(|number| Bucket::ids(*number).into_inner());
     let ids = ids.map(|(first, last)| (text::id(first), text::id(last)));
     let (firsts, lasts): (Vec<_>, Vec<_>) = ids.unzip();
     client.batch_execute("BEGIN").await?;
@@ -98,9 +86,7 @@ async fn write(
 
 /// Needs no node.
 pub async fn remove_all(client: &Client) -> Result<(), Error> {
-    client
-        .batch_execute("BEGIN; DELETE FROM export_people")
-        .await?;
+    client.batch_execute("BEGIN; DELETE FROM export_people").await?;
     let customers = client.execute("DELETE FROM customers", &[]).await?;
     let contacts = client.execute("DELETE FROM order_contacts", &[]).await?;
     client.batch_execute("COMMIT").await?;

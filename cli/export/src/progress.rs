@@ -5,8 +5,7 @@ use std::time::{Duration, Instant};
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 
 const LOG_INTERVAL: Duration = Duration::from_secs(5);
-const TEMPLATE: &str =
-    "copying {wide_bar} {human_pos} of about {human_len} orders and seats, {eta} left";
+const TEMPLATE: &str = "copying {wide_bar} {human_pos} of about {human_len} orders and seats, {eta} left";
 
 /// The bar disappears when this is dropped.
 pub struct Progress {

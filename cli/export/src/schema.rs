@@ -29,11 +29,9 @@ pub struct Schema {
 
 impl Schema {
     pub fn new(name: String) -> Result<Self, Error> {
-        let is_plain =
-            |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_';
+        let is_plain = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_';
         let begins_well = name.starts_with(|first: char| first.is_ascii_lowercase());
-        if !begins_well || name.len() > 63 || !name.bytes().all(is_plain) || name.starts_with("pg_")
-        {
+        if !begins_well || name.len() > 63 || !name.bytes().all(is_plain) || name.starts_with("pg_") {
             let why = "--schema: expected up to 63 lower-case letters, digits and underscores, beginning with a letter and not with pg_";
             return Err(Error::Invalid(why.to_owned()));
         }
@@ -63,9 +61,7 @@ impl Schema {
     pub async fn try_lock(&self, client: &Client) -> Result<bool, Error> {
         let hash = Sha256::digest(format!("usher export {}", self.name));
         let key = i64::from_be_bytes(std::array::from_fn(|at| hash[at]));
-        let row = client
-            .query_one("SELECT pg_try_advisory_lock($1)", &[&key])
-            .await?;
+        let row = client.query_one("SELECT pg_try_advisory_lock($1)", &[&key]).await?;
         Ok(row.try_get(0)?)
     }
 
@@ -97,8 +93,7 @@ impl Schema {
 }
 
 pub async fn has_table(client: &Client, name: &str) -> Result<bool, Error> {
-    let query =
-        "SELECT FROM pg_tables WHERE schemaname = current_schema() AND tablename = $1::text";
+    let query = "SELECT FROM pg_tables WHERE schemaname = current_schema() AND tablename = $1::text";
     Ok(client.query_opt(query, &[&name]).await?.is_some())
 }
 

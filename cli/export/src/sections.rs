@@ -35,9 +35,7 @@ impl Sections {
         let query = "SELECT s.fingerprint IS DISTINCT FROM v.fingerprint
             FROM unnest($1::text[]::uuid[], $2::integer[], $3::bigint[]) WITH ORDINALITY v (event_id, section_no, fingerprint, n)
             LEFT JOIN sections s USING (event_id, section_no) ORDER BY n";
-        let differs = client
-            .query(query, &[&events, &numbers, &fingerprints])
-            .await?;
+        let differs = client.query(query, &[&events, &numbers, &fingerprints]).await?;
         let outdated = versions.iter().zip(differs).filter(|(_, row)| row.get(0));
         Ok(Self::all(outdated.map(|(version, _)| version)))
     }

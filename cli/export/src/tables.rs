@@ -84,19 +84,11 @@ async fn delete_places(client: &Client, rows: &Rows) -> Result<(), Error> {
     }
     if !rows.seats.is_empty() {
         let keys = rows.seats.iter();
-        let keys = keys.map(|row| {
-            (
-                &row.event_id,
-                i32::from(row.section_no),
-                i32::from(row.seat_no),
-            )
-        });
+        let keys = keys.map(|row| (&row.event_id, i32::from(row.section_no), i32::from(row.seat_no)));
         let (events, sections, seats): (Vec<_>, Vec<_>, Vec<_>) = keys.collect();
         let delete = "DELETE FROM seats WHERE (event_id, section_no, seat_no) IN
             (SELECT * FROM unnest($1::text[]::uuid[], $2::integer[], $3::integer[]))";
-        client
-            .execute(delete, &[&events, &sections, &seats])
-            .await?;
+        client.execute(delete, &[&events, &sections, &seats]).await?;
     }
     Ok(())
 }

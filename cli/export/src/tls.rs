@@ -6,15 +6,12 @@ use std::sync::Arc;
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
 use rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
 use rustls::crypto::{
-    WebPkiSupportedAlgorithms, verify_tls12_signature, verify_tls13_signature,
-    verify_tls13_signature_with_raw_key,
+    WebPkiSupportedAlgorithms, verify_tls12_signature, verify_tls13_signature, verify_tls13_signature_with_raw_key,
 };
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use rustls::server::ParsedCertificate;
-use rustls::{
-    CertificateError, ClientConfig, DigitallySignedStruct, RootCertStore, SignatureScheme,
-};
+use rustls::{CertificateError, ClientConfig, DigitallySignedStruct, RootCertStore, SignatureScheme};
 use x509_cert::der::{Decode, Encode};
 use x509_cert::{Certificate, Version};
 
@@ -63,12 +60,9 @@ pub fn client_config(verification: Verification<'_>) -> Result<ClientConfig, Err
         checks_name: matches!(verification, Verification::Name(_)),
         algorithms: provider.signature_verification_algorithms,
     };
-    let builder =
-        ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions();
+    let builder = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions();
     let builder = builder.expect("the provider supports the default versions");
-    let builder = builder
-        .dangerous()
-        .with_custom_certificate_verifier(Arc::new(verifier));
+    let builder = builder.dangerous().with_custom_certificate_verifier(Arc::new(verifier));
     let mut config = builder.with_no_client_auth();
     // `sslnegotiation=direct` requires it.
     config.alpn_protocols = vec![b"postgresql".to_vec()];
@@ -101,11 +95,11 @@ fn require_version_3(certificate: &CertificateDer<'_>) -> Result<(), rustls::Err
 /// libpq falls back to the common name, so a certificate that `psql` accepts can fail here.
 fn explain_name(error: rustls::Error) -> rustls::Error {
     match error {
-        rustls::Error::InvalidCertificate(
-            error @ CertificateError::NotValidForNameContext { .. },
-        ) => rustls::Error::General(format!(
-            "{error}. Only subject alternative names count, not the common name"
-        )),
+        rustls::Error::InvalidCertificate(error @ CertificateError::NotValidForNameContext { .. }) => {
+            rustls::Error::General(format!(
+                "{error}. Only subject alternative names count, not the common name"
+            ))
+        }
         other => other,
     }
 }
@@ -151,12 +145,7 @@ impl ServerCertVerifier for Verifier {
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, rustls::Error> {
         match key_of_version_1(certificate) {
-            Some(key) => verify_tls13_signature_with_raw_key(
-                message,
-                &key.into(),
-                signature,
-                &self.algorithms,
-            ),
+            Some(key) => verify_tls13_signature_with_raw_key(message, &key.into(), signature, &self.algorithms),
             None => verify_tls13_signature(message, certificate, signature, &self.algorithms),
         }
     }

@@ -18,7 +18,7 @@ pub fn resolve(text: &str) -> Result<(SocketAddr, &str), String> {
         .ok()
         .and_then(|found| found.min_by_key(SocketAddr::is_ipv6));
     let host = address.rsplit_once(':').map(|(host, _)| host);
-    found.zip(host).ok_or_else(|| {
-        format!("{text:?} is not of the form http://HOST:PORT, or its host is unknown")
-    })
+    found
+        .zip(host)
+        .ok_or_else(|| format!("{text:?} is not of the form http://HOST:PORT, or its host is unknown"))
 }

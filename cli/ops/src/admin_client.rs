@@ -55,10 +55,7 @@ fn key_authorization() -> Option<String> {
 ///
 /// # Errors
 /// Why the token cannot be read, and what to do.
-pub(crate) fn demanded_authorization(
-    address: SocketAddr,
-    answer: &Answer,
-) -> Result<Option<String>, String> {
+pub(crate) fn demanded_authorization(address: SocketAddr, answer: &Answer) -> Result<Option<String>, String> {
     if answer.status != 401 {
         return Ok(None);
     }
@@ -154,11 +151,7 @@ impl AdminClient {
     }
 
     /// Like [`Self::get_json`]; `None` for a response with the status `absent`.
-    pub async fn get_json_unless<T: DeserializeOwned>(
-        &self,
-        path: &str,
-        absent: u16,
-    ) -> Result<Option<T>, AdminError> {
+    pub async fn get_json_unless<T: DeserializeOwned>(&self, path: &str, absent: u16) -> Result<Option<T>, AdminError> {
         let answer = self.send(&Request::get(path)).await?;
         match answer.status {
             200 => self.parse(&String::from_utf8_lossy(&answer.body)).map(Some),
@@ -221,9 +214,9 @@ impl AdminClient {
         answer.map_err(|error| {
             let reason = match error {
                 Error::InvalidRequest(_) => return AdminError::Path(request.path.to_owned()),
-                Error::Malformed { .. } => format!(
-                    "{error}. If the node has [tls], set USHER_TLS_CA, USHER_TLS_CERT and USHER_TLS_KEY"
-                ),
+                Error::Malformed { .. } => {
+                    format!("{error}. If the node has [tls], set USHER_TLS_CA, USHER_TLS_CERT and USHER_TLS_KEY")
+                }
                 _ => error.to_string(),
             };
             let node = self.name.clone();

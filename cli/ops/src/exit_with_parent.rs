@@ -11,10 +11,7 @@ pub async fn parent_exited() {
     // A plain thread, because a blocking read on the runtime's own threads would delay its shutdown.
     std::thread::spawn(move || {
         let mut ignored = [0; 64];
-        while std::io::stdin()
-            .read(&mut ignored)
-            .is_ok_and(|count| count > 0)
-        {}
+        while std::io::stdin().read(&mut ignored).is_ok_and(|count| count > 0) {}
         // This fails if the process is already shutting down for another reason.
         let _ = tx.send(());
     });

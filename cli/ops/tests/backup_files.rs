@@ -102,11 +102,7 @@ fn a_shard_may_have_an_event_that_the_catalogue_has_just_deleted() {
     let to = catalogue::version::NEWEST;
     for command in [
         CatalogueCommand::RaiseVersion { to },
-        CatalogueCommand::ChangeRules {
-            event,
-            expected,
-            rules,
-        },
+        CatalogueCommand::ChangeRules { event, expected, rules },
         CatalogueCommand::DeleteEvent {
             event,
             expected: expected + 1,
@@ -152,14 +148,7 @@ async fn a_damaged_backup_is_refused_with_the_name_of_the_damaged_file() {
             }
         };
         fs::write(path, bytes).unwrap();
-        let refused = restore(
-            &dir.join(name),
-            std::slice::from_ref(&config),
-            None,
-            None,
-            &[],
-        )
-        .await;
+        let refused = restore(&dir.join(name), std::slice::from_ref(&config), None, None, &[]).await;
         let refused = refused.expect_err(&damage).to_string();
         let is_named = refused.contains(&file) || file.starts_with("manifest");
         assert!(is_named, "{damage}: {refused}");
@@ -190,10 +179,7 @@ async fn a_damaged_log_with_a_matching_hash_is_refused() {
         }
         manifest.write(&dir).unwrap();
         let refused = restore(&dir, std::slice::from_ref(&config), None, None, &[]).await;
-        assert!(
-            refused.is_err(),
-            "round {round}: bit {bit} of group {group}"
-        );
+        assert!(refused.is_err(), "round {round}: bit {bit} of group {group}");
         assert!(!config.data_dir.exists());
     }
 }
@@ -206,9 +192,7 @@ async fn missing_additional_and_exchanged_files_are_refused() {
     let log = |group| dir.join(manifest::log_file(group));
     let cases: [(&str, &dyn Fn()); 5] = [
         ("is missing", &|| fs::remove_file(log(2)).unwrap()),
-        ("does not belong", &|| {
-            fs::write(dir.join("x"), b"").unwrap()
-        }),
+        ("does not belong", &|| fs::write(dir.join("x"), b"").unwrap()),
         ("SHA-256", &|| {
             fs::rename(log(1), dir.join("x")).unwrap();
             fs::copy(log(2), log(1)).unwrap();
@@ -268,10 +252,7 @@ async fn a_configuration_that_does_not_fit_the_backup_is_refused() {
     fs::write(config.data_dir.join("identity"), b"").unwrap();
     let refused = restore(&full, &[config], None, None, &[]).await;
     let refused = refused.unwrap_err().to_string();
-    assert!(
-        refused.contains("the data directory of a node"),
-        "{refused}"
-    );
+    assert!(refused.contains("the data directory of a node"), "{refused}");
     let refused = create(&full, &[], None).await.unwrap_err().to_string();
     assert!(refused.contains("contains a backup already"), "{refused}");
 }

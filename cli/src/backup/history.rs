@@ -80,8 +80,7 @@ impl Record {
         let shortage = if self.given_up_s.is_some_and(is_recent) {
             Some("backups were deleted before backup.keep_days, because their disk is short")
         } else {
-            self.is_short
-                .then_some("the disk of the backups is almost full")
+            self.is_short.then_some("the disk of the backups is almost full")
         };
         alarms.extend(shortage.map(|cause| Alarm::new(AlarmKind::DiskLow, cause)));
         alarms

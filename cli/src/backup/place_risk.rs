@@ -38,10 +38,8 @@ pub(crate) fn watch(server: &Server) -> Option<JoinSet<()>> {
     let mut task = JoinSet::new();
     task.spawn(async move {
         let alarms = &admin.context.alarms;
-        let checks: [(AlarmKind, Check); 2] = [
-            (AlarmKind::NoSecondPlace, cause),
-            (AlarmKind::BackupFailing, unmounted),
-        ];
+        let checks: [(AlarmKind, Check); 2] =
+            [(AlarmKind::NoSecondPlace, cause), (AlarmKind::BackupFailing, unmounted)];
         loop {
             let moves = admin.backups.moves();
             for (kind, check) in checks {
@@ -70,9 +68,7 @@ fn cause(to: Option<&str>, data_dir: &Path) -> io::Result<Option<String>> {
         None => Some(format!(
             "no backups are taken: set backup.to to a directory, a bucket, or \"{NO_PLACE}\""
         )),
-        Some(NO_PLACE) => Some(format!(
-            "no backups are taken, because backup.to is \"{NO_PLACE}\""
-        )),
+        Some(NO_PLACE) => Some(format!("no backups are taken, because backup.to is \"{NO_PLACE}\"")),
         Some(to) => risk(to, data_dir)?.map(|risk| format!("the backups in {to} {risk}")),
     })
 }
@@ -96,9 +92,7 @@ fn is_temporary(dir: &Path) -> io::Result<bool> {
 fn unmounted(to: Option<&str>, data_dir: &Path) -> io::Result<Option<String>> {
     let is_dir = |to: &&str| *to != NO_PLACE && !to.contains("://");
     match to.filter(is_dir) {
-        Some(to) if has_data(data_dir) => {
-            compare_mount(to, mount_point(Path::new(to))?, &data_dir.join(MOUNT_FILE))
-        }
+        Some(to) if has_data(data_dir) => compare_mount(to, mount_point(Path::new(to))?, &data_dir.join(MOUNT_FILE)),
         _ => Ok(None),
     }
 }
@@ -138,7 +132,5 @@ pub(crate) async fn shares_disk(to: &str, data_dir: &Path) -> io::Result<bool> {
     let (to, data_dir) = (to.to_owned(), data_dir.to_owned());
     let check = spawn_blocking(move || is_on_disk_of(&to, &data_dir));
     let checked = tokio::time::timeout(ANSWER_TIME_MAX, check).await;
-    checked
-        .map_err(io::Error::other)?
-        .map_err(io::Error::other)?
+    checked.map_err(io::Error::other)?.map_err(io::Error::other)?
 }

@@ -12,10 +12,7 @@ use server::config::Config;
 use crate::{CliError, print_line};
 
 /// Before the first start.
-pub(super) async fn unstarted(
-    config: &Config,
-    options: ReconcileOptions,
-) -> Result<ExitCode, CliError> {
+pub(super) async fn unstarted(config: &Config, options: ReconcileOptions) -> Result<ExitCode, CliError> {
     let view = ops::backup::reconcile::reconcile(config, options).await?;
     let code = print(&view, options);
     if options.apply {
@@ -44,14 +41,10 @@ fn print(view: &LossesView, options: ReconcileOptions) -> ExitCode {
             let (payment, order, what) = (&item.reference, &item.order, &item.what);
             let buyer = match &item.email {
                 Some(email) => format!(", and {email} gets an email"),
-                None if is_lost => {
-                    ". The buyer's address is not known: look it up at the provider".to_owned()
-                }
+                None if is_lost => ". The buyer's address is not known: look it up at the provider".to_owned(),
                 None => String::new(),
             };
-            print_line(&format!(
-                "payment {payment} of order {order}: {amount}: {what}{buyer}"
-            ));
+            print_line(&format!("payment {payment} of order {order}: {amount}: {what}{buyer}"));
         }
     }
     for (order, question) in &view.decisions {
@@ -77,9 +70,7 @@ fn print(view: &LossesView, options: ReconcileOptions) -> ExitCode {
         return ExitCode::SUCCESS;
     }
     if view.are_held {
-        print_line(
-            "next: resume the shop with --apply, even if nothing is listed. Never do that on a copy for a test",
-        );
+        print_line("next: resume the shop with --apply, even if nothing is listed. Never do that on a copy for a test");
     }
     if view.payments.is_empty() && view.is_complete {
         ExitCode::SUCCESS

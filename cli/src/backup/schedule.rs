@@ -59,15 +59,18 @@ pub async fn guard_bootstrap(config: &mut Config) {
     if !config.bootstrap || !is_enabled(config) || has_data(&config.data_dir) {
         return;
     }
-    let reason = match tokio::time::timeout(LIST_TIMEOUT, scheduled::has_backups(&config.backup, config.cluster_id)).await {
-  Ok(Ok(false)) => return,
-  Ok(Ok(true)) => "has backups of this cluster. If all nodes have lost their data, run `usher backup restore`".to_owned(),
-  Ok(Err(error)) => format!("cannot be read ({error}). For a new cluster, correct that and start this node again"),
-  Err(_) => "does not answer. For a new cluster, correct that and start this node again".to_owned(),
- };
-    tracing::warn!(
-        "this empty node can join its cluster but does not form it, because backup.to {reason}"
-    );
+    let reason =
+        match tokio::time::timeout(LIST_TIMEOUT, scheduled::has_backups(&config.backup, config.cluster_id)).await {
+            Ok(Ok(false)) => return,
+            Ok(Ok(true)) => {
+                "has backups of this cluster. If all nodes have lost their data, run `usher backup restore`".to_owned()
+            }
+            Ok(Err(error)) => {
+                format!("cannot be read ({error}). For a new cluster, correct that and start this node again")
+            }
+            Err(_) => "does not answer. For a new cluster, correct that and start this node again".to_owned(),
+        };
+    tracing::warn!("this empty node can join its cluster but does not form it, because backup.to {reason}");
     (config.bootstrap, config.replace) = (false, config.peers.len() > 1);
 }
 
@@ -151,9 +154,7 @@ async fn run(admin: Arc<Admin>, shop: Option<Arc<ShopBackups>>, history: Arc<His
     let (mut paused_until, mut moves) = (Instant::now(), 0);
     loop {
         sleep(POLL_INTERVAL).await;
-        admin
-            .backups
-            .expect_backups(is_open(&admin), Instant::now());
+        admin.backups.expect_backups(is_open(&admin), Instant::now());
         let Some(is_leader) = is_leader(&admin) else {
             continue;
         };
@@ -196,11 +197,7 @@ async fn run(admin: Arc<Admin>, shop: Option<Arc<ShopBackups>>, history: Arc<His
 }
 
 /// The backup after the last request, if the cluster stops with this node.
-async fn take_last(
-    admin: &Arc<Admin>,
-    shop: Option<&ShopBackups>,
-    history: &Arc<History>,
-) -> Result<(), String> {
+async fn take_last(admin: &Arc<Admin>, shop: Option<&ShopBackups>, history: &Arc<History>) -> Result<(), String> {
     if !is_open(admin) || !admin.node.stop_ends_majority(SYSTEM_GROUP) {
         return Ok(());
     }
@@ -228,12 +225,7 @@ async fn take_last(
 }
 
 /// Runs a worker, and records and logs what it has done.
-async fn attempt(
-    admin: &Arc<Admin>,
-    shop: Option<&ShopBackups>,
-    history: &Arc<History>,
-    due: Due,
-) -> Report {
+async fn attempt(admin: &Arc<Admin>, shop: Option<&ShopBackups>, history: &Arc<History>, due: Due) -> Report {
     let started_at = Instant::now();
     let place = place(&admin.backups, &admin.config);
     let record = history.change(|it| it.enter(&place, now_s())).await;

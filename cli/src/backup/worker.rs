@@ -95,10 +95,7 @@ pub(super) async fn supervise(
         (oldest.number == 1).then(|| uuid::Uuid::from_u128(oldest.entry.id))
     });
     let work_dir = match &settings.work_dir {
-        Some(dir) => dir.join(format!(
-            "backup-work-{}-{}",
-            config.cluster_id, config.node_id
-        )),
+        Some(dir) => dir.join(format!("backup-work-{}-{}", config.cluster_id, config.node_id)),
         None => config.data_dir.join("backup-work"),
     };
     let job = Job {

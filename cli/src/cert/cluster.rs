@@ -26,11 +26,7 @@ pub(super) fn create(directory: &Directory, config: &Path, days: u32) -> Result<
         wanted.push((format!("node-{}", peer.id), names, Usage::ClientAndServer));
     }
     for role in [server::OPERATOR, server::READER] {
-        wanted.push((
-            role.to_owned(),
-            vec![role_name(cluster, role)],
-            Usage::Client,
-        ));
+        wanted.push((role.to_owned(), vec![role_name(cluster, role)], Usage::Client));
     }
     let file = |stem: &str| directory.dir.join(format!("{stem}.pem"));
     if !file(AUTHORITY).exists() {
@@ -40,10 +36,7 @@ pub(super) fn create(directory: &Directory, config: &Path, days: u32) -> Result<
         if directory.renew || !file(&stem).exists() {
             directory.issue(&stem, names, days, usage)?;
         } else {
-            print_line(&format!(
-                "{} is kept (--renew replaces it)",
-                file(&stem).display()
-            ));
+            print_line(&format!("{} is kept (--renew replaces it)", file(&stem).display()));
         }
     }
     Ok(())

@@ -33,10 +33,7 @@ pub(crate) const AUTHORITY_DAYS: u32 = 3_650;
 /// store `ca.key` on a node: with it, certificates for any node or operator can be created.
 #[derive(Debug, clap::Subcommand)]
 #[command(verbatim_doc_comment)]
-#[expect(
-    clippy::enum_variant_names,
-    reason = "they are the names of the commands"
-)]
+#[expect(clippy::enum_variant_names, reason = "they are the names of the commands")]
 pub enum Args {
     /// Creates what is missing of the authority, a certificate for every node in `peers`, and the certificates `operator` and `reader`.
     CreateCluster {
@@ -146,10 +143,7 @@ fn parse_name(text: &str) -> Result<String, String> {
     if is_valid && !is_reserved {
         Ok(text.to_owned())
     } else {
-        Err(
-            "a name has 1 to 40 letters, digits and hyphens, and is not `ca` or `node-...`"
-                .to_owned(),
-        )
+        Err("a name has 1 to 40 letters, digits and hyphens, and is not `ca` or `node-...`".to_owned())
     }
 }
 
@@ -215,13 +209,7 @@ impl Directory {
     }
 
     /// Issues a certificate and writes it to `STEM.pem` and `STEM.key`.
-    fn issue(
-        &self,
-        stem: &str,
-        names: Vec<String>,
-        days: u32,
-        usage: Usage,
-    ) -> Result<(), CliError> {
+    fn issue(&self, stem: &str, names: Vec<String>, days: u32, usage: Usage) -> Result<(), CliError> {
         let key = self.dir.join("ca.key");
         let pem = std::fs::read_to_string(&key).map_err(|source| CliError::File {
             path: key.clone(),

@@ -140,11 +140,7 @@ pub async fn add(args: Add) -> Result<ExitCode, CliError> {
         id: args.id,
         peer: args.peer,
         zone: args.zone,
-        role: if args.shard_node {
-            Role::Shard
-        } else {
-            Role::Core
-        },
+        role: if args.shard_node { Role::Shard } else { Role::Core },
     };
     let body = serde_json::to_string(&request).expect("a request is plain data");
     post("/admin/members", &body, false, args.options).await
@@ -208,11 +204,7 @@ pub async fn replace(args: Replace) -> Result<ExitCode, CliError> {
         options: args.options,
     };
     let abandon_files = false;
-    remove(Remove {
-        node,
-        abandon_files,
-    })
-    .await
+    remove(Remove { node, abandon_files }).await
 }
 
 pub async fn set_address(args: SetAddress) -> Result<ExitCode, CliError> {
@@ -260,12 +252,7 @@ pub async fn move_leader(args: MoveLeader) -> Result<ExitCode, CliError> {
     Ok(ExitCode::SUCCESS)
 }
 
-async fn post(
-    path: &str,
-    body: &str,
-    anyway: bool,
-    options: Options,
-) -> Result<ExitCode, CliError> {
+async fn post(path: &str, body: &str, anyway: bool, options: Options) -> Result<ExitCode, CliError> {
     let client = AdminClient::new(&options.admin)?;
     let path = with_query(path, anyway, &options);
     let answer = client.post(&path, body).await?;

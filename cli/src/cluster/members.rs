@@ -41,22 +41,14 @@ pub fn print_members(members: &MembersView) {
         "members (placement {}, {} voters per group, as reported by node {})",
         members.placement, members.replicas, members.node_id
     ));
-    print_line(
-        "   node  state     zone        replicas  votes  leads      lag  last seen  role   peer",
-    );
+    print_line("   node  state     zone        replicas  votes  leads      lag  last seen  role   peer");
     for node in &members.nodes {
-        let last_seen = node
-            .heard_ms
-            .map_or("never".to_owned(), |ms| format!("{ms} ms"));
+        let last_seen = node.heard_ms.map_or("never".to_owned(), |ms| format!("{ms} ms"));
         print_line(&format!(
             "  {:>5}  {:<8}  {:<10}  {:>8}  {:>5}  {:>5}  {:>7}  {:<9}  {:<5}  {}",
             node.id,
             node.state,
-            if node.zone.is_empty() {
-                "-"
-            } else {
-                &node.zone
-            },
+            if node.zone.is_empty() { "-" } else { &node.zone },
             node.replicas,
             node.votes,
             node.leads,
@@ -94,9 +86,6 @@ pub fn print_steps(steps: &[String]) {
 
 pub fn print_blocked(blocked: &[BlockedView]) {
     for blocked in blocked {
-        print_line(&format!(
-            "  waiting: {}; {}",
-            blocked.reason, blocked.remedy
-        ));
+        print_line(&format!("  waiting: {}; {}", blocked.reason, blocked.remedy));
     }
 }

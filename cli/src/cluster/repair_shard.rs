@@ -57,15 +57,9 @@ pub async fn run(mut args: Args) -> Result<ExitCode, CliError> {
     }
     for shard in &args.shards {
         let RepairPlanView { generation, .. } = request(&client, *shard, false).await?;
-        print_line(&format!(
-            "shard {shard} continues in generation {generation}"
-        ));
+        print_line(&format!("shard {shard} continues in generation {generation}"));
     }
-    let seconds = if args.shards.is_empty() {
-        0
-    } else {
-        args.timeout
-    };
+    let seconds = if args.shards.is_empty() { 0 } else { args.timeout };
     report(&client, Duration::from_secs(seconds.into())).await
 }
 
@@ -77,11 +71,7 @@ fn print_lost(shards: &[u32]) {
     }
 }
 
-async fn request(
-    client: &AdminClient,
-    shard: u16,
-    dry_run: bool,
-) -> Result<RepairPlanView, CliError> {
+async fn request(client: &AdminClient, shard: u16, dry_run: bool) -> Result<RepairPlanView, CliError> {
     let request = serde_json::to_string(&RepairRequest { shard });
     let request = request.expect("a request is plain data");
     let path = format!("/admin/repair?dry_run={dry_run}");

@@ -30,9 +30,7 @@ pub struct Args {
 /// Exit code 1 if the clock of a group is wrong afterwards.
 pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     let client = AdminClient::new(&args.admin)?;
-    let group = args
-        .group
-        .map_or(String::new(), |group| format!("&group={group}"));
+    let group = args.group.map_or(String::new(), |group| format!("&group={group}"));
     let path = format!("/admin/reset-clock?dry_run={}{group}", args.dry_run);
     let groups: Vec<ClockResetView> = client.parse(&client.post(&path, "").await?)?;
     if args.json {

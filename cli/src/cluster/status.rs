@@ -94,10 +94,7 @@ fn print_status(node: &StatusView) {
     }
     let clocks = node.health.clocks.iter().map(|(peer, clock)| {
         let signed = clock.ahead_ms;
-        format!(
-            "node {peer} {signed:+} ms (error at most {} ms)",
-            clock.error_ms
-        )
+        format!("node {peer} {signed:+} ms (error at most {} ms)", clock.error_ms)
     });
     let clocks: Vec<String> = clocks.collect();
     if !clocks.is_empty() {
@@ -107,20 +104,14 @@ fn print_status(node: &StatusView) {
         ));
     }
     if let Some(free) = node.health.disk_free_bytes {
-        print_line(&format!(
-            "  disk: {} MB free, {}",
-            free >> 20,
-            node.health.room
-        ));
+        print_line(&format!("  disk: {} MB free, {}", free >> 20, node.health.room));
     }
     if node.role == Role::Front {
         return;
     }
     print_line("  group  role       term  leader  committed    applied   snapshot");
     for group in &node.groups {
-        let leader = group
-            .leader
-            .map_or_else(|| "-".to_owned(), |leader| leader.to_string());
+        let leader = group.leader.map_or_else(|| "-".to_owned(), |leader| leader.to_string());
         print_line(&format!(
             "  {:>5}  {:<9} {:>5}  {:>6}  {:>9}  {:>9}  {:>9}",
             group.group,

@@ -30,12 +30,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     loop {
         let members = fetch_when_started(&client).await?;
         // Without the columns that change all the time.
-        let progress = format!(
-            "{:?} {:?} {:?}",
-            members.nodes.len(),
-            members.steps,
-            members.blocked
-        );
+        let progress = format!("{:?} {:?} {:?}", members.nodes.len(), members.steps, members.blocked);
         if progress != last {
             members::print_members(&members);
             last = progress;
@@ -79,8 +74,7 @@ pub async fn await_completion(
             Ok(members) => {
                 let step = members.steps.first().cloned();
                 let blocked = members.blocked.first();
-                let blocked =
-                    blocked.map(|blocked| format!("{}; {}", blocked.reason, blocked.remedy));
+                let blocked = blocked.map(|blocked| format!("{}; {}", blocked.reason, blocked.remedy));
                 step.or(blocked)
                     .unwrap_or_else(|| "the members are being registered".to_owned())
             }

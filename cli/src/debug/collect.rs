@@ -21,11 +21,7 @@ const RESPONSES: [(&str, &str, &str); 5] = [
         "/admin/version",
         "releases of all nodes, version of the cluster",
     ),
-    (
-        "digests.json",
-        "/admin/digests",
-        "digests of the replicas' states",
-    ),
+    ("digests.json", "/admin/digests", "digests of the replicas' states"),
     ("metrics.txt", "/metrics", "all metrics"),
     (
         "log.txt",
@@ -36,20 +32,11 @@ const RESPONSES: [(&str, &str, &str); 5] = [
 
 /// All other files: name and description.
 const OTHER_FILES: [(&str, &str); 5] = [
-    (
-        "status.json",
-        "replicas, free disk space, clocks and warnings",
-    ),
+    ("status.json", "replicas, free disk space, clocks and warnings"),
     ("audit-log.json", "last changes by operators and organizers"),
     ("settings.toml", "settings without secrets"),
-    (
-        "process.json",
-        "uptime, threads, memory, open files, and the machine",
-    ),
-    (
-        "files.txt",
-        "names and sizes of the files in the data directory",
-    ),
+    ("process.json", "uptime, threads, memory, open files, and the machine"),
+    ("files.txt", "names and sizes of the files in the data directory"),
 ];
 
 pub struct CollectedNode {
@@ -67,9 +54,7 @@ pub struct CollectedNode {
 
 /// Every file that a bundle can have for a node, with its description.
 pub(super) fn file_descriptions() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let responses = RESPONSES
-        .iter()
-        .map(|(file, _, description)| (*file, *description));
+    let responses = RESPONSES.iter().map(|(file, _, description)| (*file, *description));
     OTHER_FILES.into_iter().chain(responses)
 }
 
@@ -169,9 +154,7 @@ fn formatted(file: &str, bytes: Vec<u8>) -> Vec<u8> {
 
 async fn last_audit_records(client: &AdminClient) -> Result<AuditLogView, AdminError> {
     // No record has this number, but the response has the number of the next record.
-    let end: AuditLogView = client
-        .get_json(&format!("/admin/trail?from={}", u64::MAX))
-        .await?;
+    let end: AuditLogView = client.get_json(&format!("/admin/trail?from={}", u64::MAX)).await?;
     let from = end.next.saturating_sub(AUDIT_RECORDS_MAX);
     client.get_json(&format!("/admin/trail?from={from}")).await
 }

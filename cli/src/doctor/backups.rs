@@ -38,16 +38,10 @@ fn failed_stop(target: &Target) -> Option<Finding> {
     let why = match Record::read(&target.config.data_dir) {
         Ok(record) => record.failed_stop?.1,
         Err(error) => {
-            return Some(Finding::not_checked(
-                "backups",
-                error.to_string(),
-                READ_FAILURES,
-            ));
+            return Some(Finding::not_checked("backups", error.to_string(), READ_FAILURES));
         }
     };
-    let text = format!(
-        "the newest one may lack the last orders, because the one at the node's stop failed: {why}"
-    );
+    let text = format!("the newest one may lack the last orders, because the one at the node's stop failed: {why}");
     Some(if target.is_running {
         Finding::warning("backups", text, "wait for the next backup")
     } else {
@@ -71,10 +65,7 @@ async fn erasures(config: &Config) -> Option<Finding> {
     // The check of the backups' age reports invalid settings.
     let (root, transfer) = scheduled::open(&config.backup).ok()?;
     let checked = repository::check_erasures(&root, config.origin_cluster_id(), &transfer).await;
-    let text = format!(
-        "a restore needs the lists of erased people: {}",
-        checked.err()?
-    );
+    let text = format!("a restore needs the lists of erased people: {}", checked.err()?);
     let remedy = "see \"Encrypt backups\" in docs/operators/backups.md";
     Some(Finding::warning("backups", text, remedy))
 }
@@ -112,21 +103,16 @@ async fn integrity(config: &Config) -> Option<Finding> {
     Some(match tokio::time::timeout(READ_TIME_MAX, check).await {
         Ok(Ok(length)) => Finding::ok(
             "backups",
-            format!(
-                "all files of the newest chain are intact ({} backups)",
-                length?
-            ),
+            format!("all files of the newest chain are intact ({} backups)", length?),
         ),
         Ok(Err(error)) if error.is_damage() || matches!(error, BackupError::Key { .. }) => {
             let text = format!("the newest one cannot be restored: {error}");
-            let remedy = "take one with `usher backup create`, and check the store. A running node replaces a damaged chain";
+            let remedy =
+                "take one with `usher backup create`, and check the store. A running node replaces a damaged chain";
             Finding::failed("backups", text, remedy)
         }
         Ok(Err(error)) => unread(error.to_string()),
-        Err(_) => unread(format!(
-            "they cannot be read within {} s",
-            READ_TIME_MAX.as_secs()
-        )),
+        Err(_) => unread(format!("they cannot be read within {} s", READ_TIME_MAX.as_secs())),
     })
 }
 

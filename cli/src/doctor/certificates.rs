@@ -20,17 +20,10 @@ pub async fn check(target: Arc<Target>) -> Vec<Finding> {
     let config = &target.config;
     let mut findings = match acme::status(config) {
         Ok(hosts) => hosts.iter().map(ordered).collect(),
-        Err(error) => vec![Finding::failed(
-            SUBJECT,
-            error,
-            "check acme.dir and its permissions",
-        )],
+        Err(error) => vec![Finding::failed(SUBJECT, error, "check acme.dir and its permissions")],
     };
     if let Some(https) = &config.https {
-        findings.push(stored(
-            &https.cert,
-            "replace it and its key; no restart is needed",
-        ));
+        findings.push(stored(&https.cert, "replace it and its key; no restart is needed"));
     }
     if let Some(tls) = config.tls.as_ref().filter(|_| target.is_set_up) {
         let remedy = match target.dir {
@@ -68,12 +61,7 @@ fn ordered(status: &HostStatus) -> Finding {
                 "remove the cause; a running node tries again by itself",
             )
         }
-        None => Finding::problem(
-            level,
-            SUBJECT,
-            text,
-            "start or restart the node, which orders it",
-        ),
+        None => Finding::problem(level, SUBJECT, text, "start or restart the node, which orders it"),
     }
 }
 
@@ -81,14 +69,8 @@ fn ordered(status: &HostStatus) -> Finding {
 fn stored(file: &Path, remedy: &str) -> Finding {
     let (name, now_s) = (file.display(), now_s());
     match expiry_s(file) {
-        Err(why) => Finding::failed(
-            SUBJECT,
-            format!("{name}: {why}"),
-            "check the file and its permissions",
-        ),
-        Ok(at_s) if at_s <= now_s => {
-            Finding::failed(SUBJECT, format!("{name}: has expired"), remedy)
-        }
+        Err(why) => Finding::failed(SUBJECT, format!("{name}: {why}"), "check the file and its permissions"),
+        Ok(at_s) if at_s <= now_s => Finding::failed(SUBJECT, format!("{name}: has expired"), remedy),
         Ok(at_s) => {
             let text = format!("{name}: valid for {}", span(at_s - now_s));
             if at_s - now_s < WARNING_BEFORE_S {

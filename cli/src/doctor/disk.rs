@@ -27,16 +27,9 @@ pub async fn check(target: Arc<Target>) -> Vec<Finding> {
     };
     let mib = |blocks: u64| blocks.saturating_mul(space.f_frsize) >> 20;
     let (free_mib, total_mib) = (mib(space.f_bavail), mib(space.f_blocks));
-    let text = format!(
-        "{free_mib} of {total_mib} MiB are free for {}",
-        dir.display()
-    );
+    let text = format!("{free_mib} of {total_mib} MiB are free for {}", dir.display());
     vec![if free_mib < target.config.health.keep_free_mib {
-        Finding::failed(
-            "disk",
-            format!("{text}, less than health.keep_free_mib"),
-            REMEDY,
-        )
+        Finding::failed("disk", format!("{text}, less than health.keep_free_mib"), REMEDY)
     } else if free_mib < total_mib / 100 * WARNING_FREE_PERCENT {
         Finding::warning("disk", format!("only {text}"), REMEDY)
     } else {

@@ -65,12 +65,9 @@ impl ExpectedShop {
         match resolve(url).await {
             Ok(addresses) => self.check_addresses(url, &addresses).await,
             Err(error) => {
-                let remedy = "create an A or AAAA record for it, with the public address of this machine or of its proxy";
-                vec![Finding::failed(
-                    "dns",
-                    format!("{url} has no address: {error}"),
-                    remedy,
-                )]
+                let remedy =
+                    "create an A or AAAA record for it, with the public address of this machine or of its proxy";
+                vec![Finding::failed("dns", format!("{url} has no address: {error}"), remedy)]
             }
         }
     }
@@ -105,25 +102,15 @@ impl ExpectedShop {
         };
         // Some outgoing proxies accept only names, so an address is forced only if there is a choice.
         match get_keys(url, has_others.then_some(address)).await {
-            Ok(answer) if answer.body == self.keys => {
-                Finding::ok("dns", format!("{place} leads to this shop"))
-            }
+            Ok(answer) if answer.body == self.keys => Finding::ok("dns", format!("{place} leads to this shop")),
             // The server of the setup has no keys to show.
             Ok(answer) if answer.status == 503 && !self.is_set_up && self.is_running => {
-                Finding::ok(
-                    "dns",
-                    format!("{place} answers like a shop that is being set up"),
-                )
+                Finding::ok("dns", format!("{place} answers like a shop that is being set up"))
             }
-            Ok(answer) if answer.status >= 500 => {
-                unavailable(format!("it answers {}", answer.status))
-            }
+            Ok(answer) if answer.status >= 500 => unavailable(format!("it answers {}", answer.status)),
             Ok(answer) => Finding::failed(
                 "dns",
-                format!(
-                    "{place} leads to another site or shop (status {})",
-                    answer.status
-                ),
+                format!("{place} leads to another site or shop (status {})", answer.status),
                 "correct or delete the DNS record with this address, or correct the proxy's target",
             ),
             Err(_) if has_others && lacks_ipv6_route(address) => Finding::not_checked(
@@ -156,10 +143,7 @@ async fn resolve(url: &str) -> Result<Vec<IpAddr>, String> {
 /// Connecting a UDP socket only chooses a route, and sends nothing.
 fn lacks_ipv6_route(address: IpAddr) -> bool {
     let connect = |socket: UdpSocket| socket.connect((address, 443));
-    address.is_ipv6()
-        && UdpSocket::bind((Ipv6Addr::UNSPECIFIED, 0))
-            .and_then(connect)
-            .is_err()
+    address.is_ipv6() && UdpSocket::bind((Ipv6Addr::UNSPECIFIED, 0)).and_then(connect).is_err()
 }
 
 async fn get_keys(url: &str, address: Option<IpAddr>) -> Result<Answer, String> {

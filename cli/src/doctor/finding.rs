@@ -43,21 +43,9 @@ impl Finding {
         Self::problem(Level::Failed, subject, text, remedy)
     }
 
-    pub fn problem(
-        level: Level,
-        subject: &'static str,
-        text: impl Display,
-        remedy: impl Display,
-    ) -> Self {
-        let text = format!(
-            "{}. To do: {remedy}",
-            text.to_string().trim_end_matches('.')
-        );
-        Self {
-            level,
-            subject,
-            text,
-        }
+    pub fn problem(level: Level, subject: &'static str, text: impl Display, remedy: impl Display) -> Self {
+        let text = format!("{}. To do: {remedy}", text.to_string().trim_end_matches('.'));
+        Self { level, subject, text }
     }
 }
 

@@ -115,10 +115,7 @@ fn done(findings: Vec<Finding>) -> Check {
 }
 
 /// Runs a check as a task, so that its time limit also holds if it blocks on a file system. The process ends a late one.
-fn start(
-    subject: &'static str,
-    check: impl Future<Output = Vec<Finding>> + Send + 'static,
-) -> Check {
+fn start(subject: &'static str, check: impl Future<Output = Vec<Finding>> + Send + 'static) -> Check {
     let limited = tokio::time::timeout(CHECK_TIME_MAX, tokio::spawn(check));
     let findings = limited.map(move |result| match result {
         Ok(Ok(findings)) => findings,

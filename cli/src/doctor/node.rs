@@ -17,8 +17,7 @@ use crate::serve::local_node::accepts_connections;
 
 pub async fn check(target: Arc<Target>) -> Vec<Finding> {
     if !target.is_running {
-        let text =
-            "a stopped node cannot report refused emails and webhooks, held money or damaged files";
+        let text = "a stopped node cannot report refused emails and webhooks, held money or damaged files";
         let unknown = Finding::not_checked("problems", text, "start the node, and check again");
         return vec![stopped(&target), unknown];
     }
@@ -32,15 +31,8 @@ pub async fn check(target: Arc<Target>) -> Vec<Finding> {
     let mut findings = Vec::new();
     if let Err(error) = ask(&target, &mut findings).await {
         if !accepts_connections(target.config.admin).await {
-            let text = format!(
-                "is not running, and another program listens at {}",
-                target.config.http
-            );
-            return vec![Finding::failed(
-                "node",
-                text,
-                "stop that program, and start the node",
-            )];
+            let text = format!("is not running, and another program listens at {}", target.config.http);
+            return vec![Finding::failed("node", text, "stop that program, and start the node")];
         }
         let remedy = match (&error, &target.config.tls) {
             (AdminError::Unreachable { .. }, Some(_)) => {
@@ -49,11 +41,7 @@ pub async fn check(target: Arc<Target>) -> Vec<Finding> {
             }
             _ => "read the node's log, and `usher cluster status`",
         };
-        findings.push(Finding::failed(
-            "node",
-            format!("cannot be checked: {error}"),
-            remedy,
-        ));
+        findings.push(Finding::failed("node", format!("cannot be checked: {error}"), remedy));
     }
     findings
 }
@@ -64,9 +52,7 @@ fn stopped(target: &Target) -> Finding {
     let needs_init = is_new && !config.bootstrap && !config.joins() && config.lineage.is_none();
     let remedy = match target.dir {
         Some(_) => "start `usher serve` or its service; the log says why it has stopped",
-        None if needs_init => {
-            "it has never run. Start it, and for a new cluster run `usher init` once"
-        }
+        None if needs_init => "it has never run. Start it, and for a new cluster run `usher init` once",
         None => "start it; its log says why it has stopped",
     };
     Finding::failed("node", "is not running", remedy)
@@ -98,10 +84,7 @@ async fn ask(target: &Target, findings: &mut Vec<Finding>) -> Result<(), AdminEr
 }
 
 /// Asks the node for its limit of open files, because that of this shell may differ.
-async fn few_connections(
-    target: &Target,
-    client: &AdminClient,
-) -> Result<Option<Finding>, AdminError> {
+async fn few_connections(target: &Target, client: &AdminClient) -> Result<Option<Finding>, AdminError> {
     let facts: FactsView = client.get_json("/admin/debug/facts").await?;
     let max = facts.process.open_files_max;
     let text = max.and_then(|max| target.config.listener.shortage(max.try_into().ok()?));
@@ -116,10 +99,7 @@ async fn check_readiness(
 ) -> Result<bool, AdminError> {
     let (code, body) = client.get_bytes("/readyz").await?;
     if code == 200 {
-        findings.push(Finding::ok(
-            "node",
-            format!("is ready (release {})", status.version),
-        ));
+        findings.push(Finding::ok("node", format!("is ready (release {})", status.version)));
         return Ok(true);
     }
     let problem: serde_json::Value = client.parse(&String::from_utf8_lossy(&body))?;
@@ -148,14 +128,13 @@ fn former_payment_keys(target: &Target, status: &StatusView) -> Option<Finding> 
 fn upgrade(survey: &Survey) -> Option<Finding> {
     if !survey.missing.is_empty() {
         let remedy = "see `usher cluster upgrade` and docs/operators/upgrades.md";
-        return Some(Finding::warning(
-            "cluster",
-            survey.missing.join("; "),
-            remedy,
-        ));
+        return Some(Finding::warning("cluster", survey.missing.join("; "), remedy));
     }
     (survey.common > survey.version).then(|| {
-        let text = format!("is at version {}, and all nodes support {}", survey.version, survey.common);
+        let text = format!(
+            "is at version {}, and all nodes support {}",
+            survey.version, survey.common
+        );
         let remedy = "run `usher cluster upgrade --finish` when you no longer need to go back to the previous release";
         Finding::warning("cluster", text, remedy)
     })
@@ -171,10 +150,7 @@ async fn replicas(client: &AdminClient, status: &StatusView) -> Vec<Finding> {
         match compare(client, group).await {
             Ok(view) if is_equal(&view) => equal += 1,
             Ok(view) => {
-                let text = describe(&view)
-                    .split_whitespace()
-                    .collect::<Vec<_>>()
-                    .join(" ");
+                let text = describe(&view).split_whitespace().collect::<Vec<_>>().join(" ");
                 findings.push(Finding::failed("cluster", text, remedy));
                 break;
             }
@@ -188,10 +164,7 @@ async fn replicas(client: &AdminClient, status: &StatusView) -> Vec<Finding> {
     if findings.is_empty() {
         findings.push(match equal {
             0 => Finding::ok("cluster", "is initialized, with one voter"),
-            _ => Finding::ok(
-                "cluster",
-                format!("the replicas of {equal} groups are equal"),
-            ),
+            _ => Finding::ok("cluster", format!("the replicas of {equal} groups are equal")),
         });
     }
     findings

@@ -45,9 +45,7 @@ fn subject(kind: &str) -> &'static str {
         "disk_full" | "disk_low" => "disk",
         "payment_keys" | "payments_unreachable" | "webhook_signatures" | "money_held" => "payments",
         "mail_refused" | "mail_unreachable" => "mail",
-        "backup_failing" | "backup_damaged" | "no_second_place" | "backups_unencrypted" => {
-            "backups"
-        }
+        "backup_failing" | "backup_damaged" | "no_second_place" | "backups_unencrypted" => "backups",
         "certificate" => "certificate",
         "clock" => "clock",
         "files_damaged" => "files",

@@ -42,18 +42,13 @@ pub async fn payments(target: Arc<Target>) -> Vec<Finding> {
         } else {
             account.gateway.name().to_owned()
         };
-        let found = account
-            .gateway
-            .check(&currencies, Timestamp(now_ms()))
-            .await;
+        let found = account.gateway.check(&currencies, Timestamp(now_ms())).await;
         findings.extend(found.iter().map(|found| {
             let text = format!("{name}, {}: {}", found.subject, found.text);
             let remedy = "correct it, and run `usher payments check` (docs/operators/payments.md)";
             match found.verdict {
                 Verdict::Works => Finding::ok("payments", text),
-                Verdict::NotChecked => {
-                    Finding::not_checked("payments", text, "check it in the provider's dashboard")
-                }
+                Verdict::NotChecked => Finding::not_checked("payments", text, "check it in the provider's dashboard"),
                 Verdict::Warning => Finding::warning("payments", text, remedy),
                 Verdict::Stops => Finding::failed("payments", text, remedy),
             }

@@ -17,9 +17,5 @@ pub async fn check(target: Arc<Target>) -> Vec<Finding> {
         Verdict::NotChecked { remedy } => Finding::not_checked("sender", found.text, remedy),
         Verdict::Warning { remedy } => Finding::warning("sender", found.text, remedy),
     };
-    sender_domain::check(&smtp)
-        .await
-        .into_iter()
-        .map(finding)
-        .collect()
+    sender_domain::check(&smtp).await.into_iter().map(finding).collect()
 }

@@ -13,8 +13,7 @@ use crate::serve::draft::Draft;
 use crate::serve::local_node::{accepts_connections, admin_address, use_operator_certificate};
 use crate::serve::paths;
 
-pub const CORRECT_SETTINGS: &str =
-    "correct the settings, and restart the node (docs/operators/settings.md)";
+pub const CORRECT_SETTINGS: &str = "correct the settings, and restart the node (docs/operators/settings.md)";
 
 pub struct Target {
     /// During the setup, the settings that are known before any answer.
@@ -82,12 +81,9 @@ fn shop_of(file: &Path) -> Option<ShopDir> {
 fn load_shop(dir: &ShopDir) -> Result<(Config, bool), Finding> {
     let root = dir.root().display();
     let no_shop = |why: &dyn std::fmt::Display| {
-        let remedy = "name the shop's directory with --dir, or a node's settings with --config. For the service, use sudo";
-        Finding::failed(
-            "settings",
-            format!("no shop can be read in {root}: {why}"),
-            remedy,
-        )
+        let remedy =
+            "name the shop's directory with --dir, or a node's settings with --config. For the service, use sudo";
+        Finding::failed("settings", format!("no shop can be read in {root}: {why}"), remedy)
     };
     let failed = |error: CliError| Finding::failed("settings", error, CORRECT_SETTINGS);
     dir.root().read_dir().map_err(|error| no_shop(&error))?;
@@ -96,9 +92,8 @@ fn load_shop(dir: &ShopDir) -> Result<(Config, bool), Finding> {
     if dir.is_open() {
         let config = dir.load_settings().map_err(failed)?;
         // The other checks would examine the former directory.
-        paths::check_are_own(dir, &config).map_err(|error| {
-            Finding::failed("settings", error, "run that command, and check again")
-        })?;
+        paths::check_are_own(dir, &config)
+            .map_err(|error| Finding::failed("settings", error, "run that command, and check again"))?;
         return Ok((config, true));
     }
     match Draft::load(dir).map_err(failed)? {

@@ -34,7 +34,8 @@ const COOKIES: Cookies = Cookies {
 /// That of the organizer's token.
 const COOKIE_LIFETIME_S: u64 = 12 * 3_600;
 const STYLE: &str = r#"<link rel="stylesheet" href="/try/assets/bar.css">"#;
-const ENDED: &str = r#"<span lang="en">The copy does not answer. If the rehearsal has ended, its report is in the terminal.</span>"#;
+const ENDED: &str =
+    r#"<span lang="en">The copy does not answer. If the rehearsal has ended, its report is in the terminal.</span>"#;
 const BAR: &str = include_str!("../../templates/rehearsal/bar.html");
 
 pub struct Entrance {
@@ -63,9 +64,7 @@ struct TeamPage<'a> {
 impl Entrance {
     /// `phone` is the option `--phone`, with the address for the link if it names one.
     pub async fn bind(phone: Option<Option<IpAddr>>, port: u16) -> Result<Self, CliError> {
-        let shown = phone
-            .map(|ip| ip.map_or_else(own_address, Ok))
-            .transpose()?;
+        let shown = phone.map(|ip| ip.map_or_else(own_address, Ok)).transpose()?;
         let ip = shown.unwrap_or(IpAddr::V4(Ipv4Addr::LOCALHOST));
         let listener = match TcpListener::bind((ip, port)).await {
             // Behind NAT, the address of the link is not that of an interface.
@@ -81,8 +80,7 @@ impl Entrance {
             }
             bound => bound,
         };
-        let listener = listener
-            .map_err(|error| CliError::Invalid(format!("cannot listen at port {port}: {error}")))?;
+        let listener = listener.map_err(|error| CliError::Invalid(format!("cannot listen at port {port}: {error}")))?;
         let port = listener.local_addr().map_err(failed)?.port();
         Ok(Self {
             listener,
@@ -131,10 +129,7 @@ fn refusal() -> Response {
     (StatusCode::FORBIDDEN, reason).into_response()
 }
 
-async fn enter(
-    State(shared): State<Arc<Shared>>,
-    Path((page, secret)): Path<(String, String)>,
-) -> Response {
+async fn enter(State(shared): State<Arc<Shared>>, Path((page, secret)): Path<(String, String)>) -> Response {
     if !shared.is_secret(&secret) {
         return refusal();
     }
@@ -153,11 +148,7 @@ async fn enter(
     response
 }
 
-async fn require_secret(
-    State(shared): State<Arc<Shared>>,
-    request: Request,
-    next: Next,
-) -> Response {
+async fn require_secret(State(shared): State<Arc<Shared>>, request: Request, next: Next) -> Response {
     let secret = COOKIES.read(request.headers(), "rehearsal");
     if secret.is_some_and(|it| shared.is_secret(it)) && !request.uri().path().starts_with("/dev/") {
         return next.run(request).await;
@@ -166,13 +157,7 @@ async fn require_secret(
 }
 
 async fn show_team_page(State(shared): State<Arc<Shared>>) -> Response {
-    let codes = shared
-        .mail
-        .mailboxes()
-        .unread_codes
-        .iter()
-        .cloned()
-        .collect();
+    let codes = shared.mail.mailboxes().unread_codes.iter().cloned().collect();
     let link = shared.phone_link.as_deref();
     assets::page(&TeamPage {
         codes,
@@ -196,11 +181,7 @@ async fn forward(State(shared): State<Arc<Shared>>, mut request: Request) -> Res
     headers.insert("x-forwarded-for", HeaderValue::from_static("127.0.0.1"));
     match send(shared.access.node, request).await {
         Ok(response) => bar::rewrite(response, mark).await,
-        Err(error) => (
-            StatusCode::BAD_GATEWAY,
-            format!("The copy does not answer: {error}\n"),
-        )
-            .into_response(),
+        Err(error) => (StatusCode::BAD_GATEWAY, format!("The copy does not answer: {error}\n")).into_response(),
     }
 }
 
@@ -233,9 +214,8 @@ fn own_address() -> Result<IpAddr, CliError> {
     let routes = std::fs::read_to_string("/proc/net/fib_trie").unwrap_or_default();
     let pairs = routes.lines().zip(routes.lines().skip(1));
     let local = pairs.filter(|(_, kind)| kind.trim() == "/32 host LOCAL");
-    let mut addresses =
-        local.filter_map(|(line, _)| line.rsplit(' ').next()?.parse::<IpAddr>().ok());
-    addresses.find(|it| !it.is_loopback()).ok_or_else(|| {
-        CliError::Invalid("this machine's address is not known. Name it with --phone=IP".to_owned())
-    })
+    let mut addresses = local.filter_map(|(line, _)| line.rsplit(' ').next()?.parse::<IpAddr>().ok());
+    addresses
+        .find(|it| !it.is_loopback())
+        .ok_or_else(|| CliError::Invalid("this machine's address is not known. Name it with --phone=IP".to_owned()))
 }

@@ -20,11 +20,7 @@ pub fn check_fits(people: u32, nodes: u64) -> Result<(), CliError> {
     let memory_each = nodes * NODE_BYTES_PER_PERSON + CROWD_BYTES_PER_PERSON;
     let needs = [
         (memory_each, "memory".to_owned(), available_memory()?),
-        (
-            nodes * DISK_BYTES_PER_PERSON,
-            disk_name(),
-            available_disk()?,
-        ),
+        (nodes * DISK_BYTES_PER_PERSON, disk_name(), available_disk()?),
     ];
     for (each, what, available) in needs {
         let fixed = nodes * NODE_BYTES + RESERVE_BYTES;

@@ -136,9 +136,7 @@ async fn rehearse(args: &Args) -> Result<ExitCode, CliError> {
 }
 
 fn ended(reason: &CliError) -> CliError {
-    CliError::Failed(format!(
-        "{reason}. The rehearsal was stopped, and its copy is deleted"
-    ))
+    CliError::Failed(format!("{reason}. The rehearsal was stopped, and its copy is deleted"))
 }
 
 fn ready_page(original: &Original, people: u32) -> String {

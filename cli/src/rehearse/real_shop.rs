@@ -73,9 +73,11 @@ impl RealShop {
             tokio::time::sleep(WATCH_INTERVAL).await;
             match self.check_is_quiet().await {
                 Ok(()) => silences = 0,
-                Err(CliError::Admin(
-                    AdminError::Unreachable { .. } | AdminError::Refused { .. },
-                )) if silences < SILENCES_MAX => silences += 1,
+                Err(CliError::Admin(AdminError::Unreachable { .. } | AdminError::Refused { .. }))
+                    if silences < SILENCES_MAX =>
+                {
+                    silences += 1
+                }
                 Err(error) => return error,
             }
         }

@@ -38,13 +38,9 @@ pub enum Reason {
     Malformed,
     #[error("This is inside a shop's directory, and would be lost with it. Choose a path outside.")]
     InsideShop,
-    #[error(
-        "Enter a public address that begins with https://. The settings in [webhooks] allow others."
-    )]
+    #[error("Enter a public address that begins with https://. The settings in [webhooks] allow others.")]
     NotPublic,
-    #[error(
-        "This place has other files, perhaps the backups of another shop. Name a new folder in it."
-    )]
+    #[error("This place has other files, perhaps the backups of another shop. Name a new folder in it.")]
     NotEmpty,
     #[error("The shop could not write, read and delete a file there: {0}")]
     Failed(String),
@@ -148,11 +144,7 @@ impl Place {
 }
 
 /// `None` for an empty text.
-fn optional(
-    field: &'static str,
-    text: &str,
-    is_allowed: fn(char) -> bool,
-) -> Result<Option<String>, Refusal> {
+fn optional(field: &'static str, text: &str, is_allowed: fn(char) -> bool) -> Result<Option<String>, Refusal> {
     if text.len() <= FIELD_BYTES_MAX && text.chars().all(is_allowed) {
         Ok((!text.is_empty()).then(|| text.to_owned()))
     } else {
@@ -160,11 +152,7 @@ fn optional(
     }
 }
 
-fn required(
-    field: &'static str,
-    text: &str,
-    is_allowed: fn(char) -> bool,
-) -> Result<String, Refusal> {
+fn required(field: &'static str, text: &str, is_allowed: fn(char) -> bool) -> Result<String, Refusal> {
     optional(field, text, is_allowed)?.ok_or(Reason::Missing.at(field))
 }
 
@@ -185,9 +173,7 @@ fn bucket(entered: &NewBackupPlace) -> Result<Place, Refusal> {
     let is_visible = |it: char| it.is_ascii_graphic();
     let endpoint = optional("endpoint", &entered.endpoint, is_visible)?;
     let endpoint = endpoint.as_deref().map(endpoint_url).transpose()?;
-    let region = optional("region", &entered.region, |it| {
-        it.is_ascii_alphanumeric() || it == '-'
-    })?;
+    let region = optional("region", &entered.region, |it| it.is_ascii_alphanumeric() || it == '-')?;
     let name = entered.bucket.trim_start_matches("s3://");
     let name = required("bucket", name.trim_end_matches('/'), |it| {
         it.is_ascii_alphanumeric() || "-._/".contains(it)
@@ -209,9 +195,7 @@ fn bucket(entered: &NewBackupPlace) -> Result<Place, Refusal> {
 /// Cloudflare's dashboard shows the endpoint with the bucket at its end. `name` can have a folder after the bucket.
 pub fn without_bucket<'a>(endpoint: &'a str, name: &str) -> &'a str {
     match endpoint.rsplit_once('/') {
-        Some((start, last)) if !start.ends_with('/') && name.split('/').next() == Some(last) => {
-            start
-        }
+        Some((start, last)) if !start.ends_with('/') && name.split('/').next() == Some(last) => start,
         _ => endpoint,
     }
 }

@@ -74,10 +74,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         let why = "standard input needs two lines: the publishable key, then the secret key";
         CliError::Invalid(why.to_owned())
     })?;
-    let keys = Keys {
-        secret,
-        publishable,
-    };
+    let keys = Keys { secret, publishable };
     let api_url = args.stripe_api.or_else(|| config.payments.url.clone());
     // The publishable key identifies the account and its mode.
     let is_same_account = config.payments.publishable_key.as_ref() == Some(&keys.publishable);
@@ -110,11 +107,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         Replace::Own
     };
     let connected = connect_or_ask(&tested, replace).await?;
-    payments.extend(payments_table(
-        &dir,
-        &connected.answers,
-        api_url.as_deref(),
-    )?);
+    payments.extend(payments_table(&dir, &connected.answers, api_url.as_deref())?);
     dir.write(&path, changed_settings(&path, &payments)?.as_bytes())?;
 
     for line in &connected.offer {
@@ -166,10 +159,7 @@ async fn removal(config: &Config, keys: &Tested, is_confirmed: bool) -> Result<T
     let mut removed = config.payments.removed_accounts.clone();
     removed.retain(|id| *id != former && *id != new);
     removed.push(former);
-    Ok(Table::from_iter([(
-        "removed_accounts".to_owned(),
-        removed.into(),
-    )]))
+    Ok(Table::from_iter([("removed_accounts".to_owned(), removed.into())]))
 }
 
 /// Why the keys may not reach the shop's payments. `former` and `new` are the ids of the accounts, and empty if they are unknown.

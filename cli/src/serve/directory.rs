@@ -155,9 +155,7 @@ impl ShopDir {
             }
         }
         private_files::make_private(root).map_err(in_file(root))?;
-        Ok(Lock {
-            _directory: directory,
-        })
+        Ok(Lock { _directory: directory })
     }
 
     /// Replaces a file of this directory atomically and durably. Creates missing parents.

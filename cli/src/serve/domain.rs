@@ -45,13 +45,9 @@ impl FromStr for Domain {
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         if text.contains('/') {
-            return Err(
-                "write only the domain, without https:// and a path, as in tickets.example",
-            );
+            return Err("write only the domain, without https:// and a path, as in tickets.example");
         }
-        if text.trim_matches(['[', ']']).parse::<IpAddr>().is_ok()
-            || text.parse::<SocketAddr>().is_ok()
-        {
+        if text.trim_matches(['[', ']']).parse::<IpAddr>().is_ok() || text.parse::<SocketAddr>().is_ok() {
             return Err(
                 "a shop needs a domain, not an IP address. Point a name such as tickets.example at this machine",
             );
@@ -60,9 +56,7 @@ impl FromStr for Domain {
             return Err("a shop has one domain, not a wildcard. Write it as in tickets.example");
         }
         if !text.is_ascii() {
-            return Err(
-                "write an international domain in its ASCII form (Punycode), as in xn--bhne-0ra.example",
-            );
+            return Err("write an international domain in its ASCII form (Punycode), as in xn--bhne-0ra.example");
         }
         let (host, port) = match text.split_once(':') {
             None => (text, HTTPS_PORT),
@@ -75,13 +69,9 @@ impl FromStr for Domain {
         let host = host.strip_suffix('.').unwrap_or(host).to_ascii_lowercase();
         // Browsers take a name that ends in a number for an IP address.
         let top_level = host.rsplit('.').next().unwrap_or_default();
-        if host.len() > NAME_BYTES_MAX
-            || !host.split('.').all(is_label)
-            || !top_level.starts_with(char::is_alphabetic)
+        if host.len() > NAME_BYTES_MAX || !host.split('.').all(is_label) || !top_level.starts_with(char::is_alphabetic)
         {
-            return Err(
-                "this is not a domain. A domain has letters, digits, hyphens and dots, as in tickets.example",
-            );
+            return Err("this is not a domain. A domain has letters, digits, hyphens and dots, as in tickets.example");
         }
         if !host.contains('.') {
             return Err(

@@ -103,11 +103,7 @@ impl Draft {
     ///
     /// Nothing was sold with it: the node has never listened, and `usher start` refuses an unfinished setup.
     pub(super) fn set_aside_foreign_data(&self, answers: &Answers) -> Result<(), CliError> {
-        let (file, data, root) = (
-            self.dir.setup().join(FOUNDER),
-            self.dir.data(),
-            self.dir.root(),
-        );
+        let (file, data, root) = (self.dir.setup().join(FOUNDER), self.dir.data(), self.dir.root());
         let founder = (self.secret()?, answers.admin_email.clone());
         if has_data(&data) && read(&file)?.as_ref() != Some(&founder) {
             let aside = root.join(format!("data.interrupted-{}", random_hex(4)));
@@ -146,8 +142,7 @@ impl Draft {
 
     /// Writes `node.toml` and `secrets/`.
     pub(super) fn write_settings(&self, answers: &Answers) -> Result<Config, CliError> {
-        self.settings(&self.secret()?, answers)
-            .write_into(&self.dir)
+        self.settings(&self.secret()?, answers).write_into(&self.dir)
     }
 
     fn settings<'a>(&'a self, secret: &'a str, answers: &'a Answers) -> NewSettings<'a> {

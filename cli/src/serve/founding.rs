@@ -54,10 +54,7 @@ pub async fn found(server: &Server, answers: &Answers) -> Result<Opened, CliErro
         sign_in(server, email).await.map_err(refused)
     })
     .await?;
-    retry("create the house", async || {
-        name_house(server, &started, name).await
-    })
-    .await?;
+    retry("create the house", async || name_house(server, &started, name).await).await?;
     let cookies = Cookies {
         has_prefix: true,
         secure: true,
@@ -70,10 +67,7 @@ pub async fn found(server: &Server, answers: &Answers) -> Result<Opened, CliErro
     })
 }
 
-async fn retry<T>(
-    what: &str,
-    attempt: impl AsyncFn() -> Result<T, CliError>,
-) -> Result<T, CliError> {
+async fn retry<T>(what: &str, attempt: impl AsyncFn() -> Result<T, CliError>) -> Result<T, CliError> {
     let deadline = Instant::now() + RETRY_TIME_MAX;
     loop {
         match attempt().await {
@@ -96,10 +90,7 @@ async fn post(server: &Server, path: &str, body: Value) -> Result<(), CliError> 
             permission: Permission::Write,
         })
         .body(Body::from(body.to_string()));
-    let Ok(response) = server
-        .admin_router()
-        .oneshot(request.map_err(failed)?)
-        .await;
+    let Ok(response) = server.admin_router().oneshot(request.map_err(failed)?).await;
     if response.status().is_success() {
         return Ok(());
     }

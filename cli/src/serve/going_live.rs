@@ -22,11 +22,7 @@ pub async fn announce(dir: &ShopDir) -> Result<(), CliError> {
         }) => return Ok(()),
         Ok(list) => {
             if list.unmarked_total > 0 {
-                print_orders(
-                    "Orders that may be tests",
-                    &list.unmarked,
-                    list.unmarked_total,
-                );
+                print_orders("Orders that may be tests", &list.unmarked, list.unmarked_total);
                 print_line(UNMARKED);
             }
             if list.total > 0 {

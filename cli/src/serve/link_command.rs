@@ -29,9 +29,7 @@ pub fn run(args: &Args) -> Result<ExitCode, CliError> {
                 "the setup of {shown} is finished, so it has no link. Sign in at /organizer with the email address of its admin"
             )
         } else {
-            format!(
-                "{shown} has no shop. Start one with `usher serve DOMAIN`, or name its directory with --dir"
-            )
+            format!("{shown} has no shop. Start one with `usher serve DOMAIN`, or name its directory with --dir")
         }));
     };
     print_link(&setup::new_link(&draft)?);

@@ -82,16 +82,15 @@ pub async fn run(options: &Options, dir: &ShopDir, domain: &Domain) -> Result<Ex
     let secret = read_secret(secret_file)?;
     let (cluster, copy) = choose_copy(from, &secret, options.cluster).await?;
     discard_unfinished(dir)?;
-    let (config, state_at) =
-        match write_shop(options, from, cluster, &copy, dir, &domain.url()).await {
-            Ok(written) => written,
-            Err(error) => {
-                if let Err(error) = discard_unfinished(dir) {
-                    tracing::warn!(%error, "the files of the failed restore remain");
-                }
-                return Err(error);
+    let (config, state_at) = match write_shop(options, from, cluster, &copy, dir, &domain.url()).await {
+        Ok(written) => written,
+        Err(error) => {
+            if let Err(error) = discard_unfinished(dir) {
+                tracing::warn!(%error, "the files of the failed restore remain");
             }
-        };
+            return Err(error);
+        }
+    };
     let (settings, root) = (dir.settings(), dir.root());
     fs::rename(staged_settings(dir), &settings).map_err(in_file(&settings))?;
     sync_dir(root).map_err(in_file(root))?;
@@ -145,9 +144,7 @@ async fn choose_copy(
     let own = own.filter_map(|it| Some((it.cluster, it.newest_backup, it.contents?)));
     let mut own: Vec<_> = own.collect();
     if own.is_empty() {
-        return refused(
-            "its backups belong to a shop with another secret. Check --secret-file, and the location",
-        );
+        return refused("its backups belong to a shop with another secret. Check --secret-file, and the location");
     }
     let found = own.iter();
     let found = found.filter_map(|(id, newest, _)| Some(format!("{id} (until {})", (*newest)?)));
@@ -165,9 +162,7 @@ async fn choose_copy(
     match serde_json::from_slice(&contents?) {
         Ok(copy) => Ok((cluster, copy)),
         // The parser's message could quote a secret.
-        Err(_) => refused(
-            "this release cannot read the saved settings. Use the release that the shop ran",
-        ),
+        Err(_) => refused("this release cannot read the saved settings. Use the release that the shop ran"),
     }
 }
 
@@ -218,14 +213,7 @@ async fn write_shop(
         error => error,
     })?;
     let (at, erased) = (time.map(RestorePoint::Time), options.erased.as_deref());
-    backup::restore(
-        &chosen,
-        &transfer,
-        std::slice::from_ref(&config),
-        at,
-        erased,
-    )
-    .await?;
+    backup::restore(&chosen, &transfer, std::slice::from_ref(&config), at, erased).await?;
     let config = match restored_place::replacement(from, dir, &config, cluster).await {
         Some(place) => restored_place::write(dir, &staged, &place)?,
         None => config,

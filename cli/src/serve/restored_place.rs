@@ -18,12 +18,7 @@ use super::settings_edit::Edit;
 use crate::{CliError, backup};
 
 /// `None` if the saved place stays. `cluster` is the one whose backup was restored. Only reads.
-pub async fn replacement(
-    from: &Location,
-    dir: &ShopDir,
-    config: &Config,
-    cluster: Uuid,
-) -> Option<Place> {
+pub async fn replacement(from: &Location, dir: &ShopDir, config: &Config, cluster: Uuid) -> Option<Place> {
     let saved = config.backup.place()?;
     let uses_variables = saved.contains("://") && config.backup.s3_keys_file.is_none();
     if uses_variables || given_place().is_some() || Path::new(saved).starts_with(dir.root()) {
@@ -49,8 +44,7 @@ fn as_entered(from: &Location) -> Option<NewBackupPlace> {
         Location::Bucket(bucket) => NewBackupPlace {
             kind: BackupPlaceKind::Bucket,
             directory: String::new(),
-            endpoint: variable(&["AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL", "AWS_ENDPOINT"])
-                .unwrap_or_default(),
+            endpoint: variable(&["AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL", "AWS_ENDPOINT"]).unwrap_or_default(),
             region: variable(&["AWS_REGION", "AWS_DEFAULT_REGION"]).unwrap_or_default(),
             bucket: bucket.to_string(),
             access_key: variable(&["AWS_ACCESS_KEY_ID"])?,

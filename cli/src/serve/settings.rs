@@ -16,9 +16,7 @@ use uuid::Uuid;
 
 use super::answers::{Answers, PlaceAnswer, StripeAnswers};
 use super::backup_place::Place;
-use super::directory::{
-    BACKUP_KEY, MAIL_PASSWORD, S3_KEYS, STRIPE_KEY, STRIPE_WEBHOOK_SECRET, ShopDir,
-};
+use super::directory::{BACKUP_KEY, MAIL_PASSWORD, S3_KEYS, STRIPE_KEY, STRIPE_WEBHOOK_SECRET, ShopDir};
 use super::site::Site;
 use crate::{CliError, failed};
 
@@ -93,7 +91,9 @@ impl NewSettings<'_> {
         } else {
             "trusted_proxies = []"
         });
-        text.line("\n# All keys are derived from the secret. Never change it, and keep a copy elsewhere: a restore needs it.");
+        text.line(
+            "\n# All keys are derived from the secret. Never change it, and keep a copy elsewhere: a restore needs it.",
+        );
         text.set("secret", self.secret);
         text.set("cluster_id", self.cluster_id);
         text.set_path("data_dir", &self.dir.data());
@@ -107,11 +107,7 @@ impl NewSettings<'_> {
 
         text.line("\n[tls]");
         text.line("# The cluster's own certificates, which protect `admin` and `peer`. `usher serve` renews them.");
-        for (key, name) in [
-            ("ca", "ca.pem"),
-            ("cert", "node-1.pem"),
-            ("key", "node-1.key"),
-        ] {
+        for (key, name) in [("ca", "ca.pem"), ("cert", "node-1.pem"), ("key", "node-1.key")] {
             text.set_path(key, &self.dir.tls().join(name));
         }
     }
@@ -231,11 +227,7 @@ fn set_place(text: &mut Text, dir: &ShopDir, place: &Place, keys_file: &str) {
 }
 
 /// Writes Stripe's secret files, and returns the content of `[payments]`.
-pub fn payments_table(
-    dir: &ShopDir,
-    stripe: &StripeAnswers,
-    api: Option<&str>,
-) -> Result<toml::Table, CliError> {
+pub fn payments_table(dir: &ShopDir, stripe: &StripeAnswers, api: Option<&str>) -> Result<toml::Table, CliError> {
     let mut text = Text::new(dir);
     set_stripe(&mut text, stripe, api);
     text.write_secrets()?;

@@ -73,8 +73,7 @@ impl SettingsCopy {
     pub(super) fn settings_for(&self, dir: &ShopDir, cluster: Uuid) -> String {
         let lineage = self.lineage;
         let data_dir = toml::Value::from(dir.data().display().to_string());
-        let mut text =
-            format!("cluster_id = \"{cluster}\"\nlineage = \"{lineage}\"\ndata_dir = {data_dir}\n");
+        let mut text = format!("cluster_id = \"{cluster}\"\nlineage = \"{lineage}\"\ndata_dir = {data_dir}\n");
         let is_replaced = |line: &str| {
             let key = line.split_once('=').map(|(key, _)| key.trim());
             matches!(key, Some("cluster_id" | "lineage" | "data_dir"))
@@ -129,10 +128,7 @@ impl Keeper {
     /// The step before each backup that stores the copy, unless the location has it.
     ///
     /// It waits for `has_started`, so that settings which fail never replace the last working ones.
-    pub(super) fn before_backup(
-        self: Arc<Self>,
-        has_started: Shared<BoxFuture<'static, ()>>,
-    ) -> Preparation {
+    pub(super) fn before_backup(self: Arc<Self>, has_started: Shared<BoxFuture<'static, ()>>) -> Preparation {
         Box::new(move || {
             let (keeper, has_started) = (self.clone(), has_started.clone());
             async move {
@@ -143,10 +139,7 @@ impl Keeper {
                     let saved = Handle::current().block_on(save(&keeper.dir, &config, copy));
                     saved.map_err(|error| format!("cannot save the settings first: {error}"))
                 });
-                saved
-                    .await
-                    .map_err(io::Error::other)?
-                    .map_err(io::Error::other)
+                saved.await.map_err(io::Error::other)?.map_err(io::Error::other)
             }
             .boxed()
         })
@@ -211,9 +204,8 @@ async fn save(dir: &ShopDir, config: &Config, mut copy: SettingsCopy) -> Result<
     }
     let key_file = config.backup.key_file.as_deref();
     let key_name = key_file.and_then(|path| copy.name_of(dir, path));
-    let has_key = stored.is_some_and(|stored| {
-        key_name.is_none_or(|name| stored.secrets.get(&name) == copy.secrets.get(&name))
-    });
+    let has_key =
+        stored.is_some_and(|stored| key_name.is_none_or(|name| stored.secrets.get(&name) == copy.secrets.get(&name)));
     let contents = serde_json::to_vec(&copy).expect("a copy is plain data");
     let key = backup_key(&config.root_secret()?);
     match saved_settings::store(&to, config.cluster_id, key, &contents).await {

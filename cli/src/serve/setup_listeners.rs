@@ -117,7 +117,8 @@ async fn guard(State(site): State<Site>, request: Request, next: Next) -> Respon
         return refusal(StatusCode::MISDIRECTED_REQUEST, "Unknown address", text);
     }
     if site.behind_proxy && !is_reported_as_https(headers) {
-        let text = "Open this page with https://. If you have done so, let the proxy send the header X-Forwarded-Proto.";
+        let text =
+            "Open this page with https://. If you have done so, let the proxy send the header X-Forwarded-Proto.";
         return refusal(StatusCode::FORBIDDEN, "HTTPS is required", text);
     }
     next.run(request).await

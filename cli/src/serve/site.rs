@@ -67,18 +67,15 @@ impl Options {
     pub fn site(&self, former: Option<&Site>) -> Result<Site, CliError> {
         let was_behind_proxy = former.is_some_and(|it| it.behind_proxy);
         let behind_proxy = self.behind_proxy || was_behind_proxy && !self.not_behind_proxy;
-        let asks_for_acme = self.redirect_listen.is_some()
-            || self.acme_directory.is_some()
-            || self.acme_ca.is_some();
+        let asks_for_acme = self.redirect_listen.is_some() || self.acme_directory.is_some() || self.acme_ca.is_some();
         if behind_proxy && asks_for_acme {
             return Err(CliError::Invalid(
                 "an earlier start had --behind-proxy, so --redirect-listen, --acme-directory and --acme-ca have no effect. Leave them out, or add --not-behind-proxy".to_owned(),
             ));
         }
         // The default follows the domain's port, and an address for plain HTTP does not suit HTTPS.
-        let chosen = former.filter(|it| {
-            it.behind_proxy == behind_proxy && it.listen != default_listen(&it.domain, behind_proxy)
-        });
+        let chosen = former
+            .filter(|it| it.behind_proxy == behind_proxy && it.listen != default_listen(&it.domain, behind_proxy));
         let listen = self.listen.or(chosen.map(|it| it.listen));
         let listen = listen.unwrap_or(default_listen(&self.domain, behind_proxy));
         if behind_proxy && !listen.ip().is_loopback() {
@@ -95,15 +92,9 @@ impl Options {
             redirect_listen: self.redirect_listen.or_else(|| former?.redirect_listen),
             admin: admin.unwrap_or(loopback(8091)),
             peer: peer.unwrap_or(loopback(8090)),
-            acme_directory: self
-                .acme_directory
-                .clone()
-                .or_else(|| former?.acme_directory.clone()),
+            acme_directory: self.acme_directory.clone().or_else(|| former?.acme_directory.clone()),
             acme_ca: self.acme_ca.clone().or_else(|| former?.acme_ca.clone()),
-            stripe_api: self
-                .stripe_api
-                .clone()
-                .or_else(|| former?.stripe_api.clone()),
+            stripe_api: self.stripe_api.clone().or_else(|| former?.stripe_api.clone()),
         })
     }
 
@@ -170,7 +161,6 @@ fn parse_https_url(text: &str) -> Result<String, &'static str> {
 
 /// Returns the absolute path, because the settings must not depend on the working directory.
 fn parse_certificate_file(text: &str) -> Result<PathBuf, String> {
-    CertificateDer::from_pem_file(text)
-        .map_err(|error| format!("cannot read a certificate (PEM) from it: {error}"))?;
+    CertificateDer::from_pem_file(text).map_err(|error| format!("cannot read a certificate (PEM) from it: {error}"))?;
     std::path::absolute(text).map_err(|error| error.to_string())
 }

@@ -4,8 +4,7 @@ use std::sync::Arc;
 
 use ledger::Timestamp;
 use payments::{
-    Finding, PaymentGateway, ProviderSettings, Replace, SettingError, Verdict, WebhookError,
-    find_provider,
+    Finding, PaymentGateway, ProviderSettings, Replace, SettingError, Verdict, WebhookError, find_provider,
 };
 use server::config::{Config, Payments};
 use uuid::Uuid;
@@ -114,8 +113,7 @@ pub fn has_test_keys(payments: &Payments) -> bool {
 /// Buyers could not pay, or Stripe does not answer.
 pub async fn test(keys: Keys, mut shop: Shop) -> Result<Tested, Refusal> {
     let is_test = keys.are_test_keys()?;
-    let open_for =
-        |shop: &Shop| open(&keys, shop).map_err(|error| refusal(None, error.to_string()));
+    let open_for = |shop: &Shop| open(&keys, shop).map_err(|error| refusal(None, error.to_string()));
     let mut methods = None;
     if !shop.keeps_methods {
         let gateway = open_for(&shop)?;
@@ -165,43 +163,26 @@ impl Tested {
     /// Why that is not shown.
     pub async fn find_payment_of(&self, present: &Config) -> Result<(), String> {
         let own = &present.payments;
-        let keys = own
-            .secret_key_file
-            .as_ref()
-            .zip(own.publishable_key.clone());
+        let keys = own.secret_key_file.as_ref().zip(own.publishable_key.clone());
         let (file, publishable) = keys.ok_or("the shop has no keys at present")?;
         let unusable = |why: String| format!("the present key cannot list the payments: {why}");
         let secret = std::fs::read_to_string(file).map_err(|error| unusable(error.to_string()))?;
         let secret = secret.trim().to_owned();
-        let gateway = open(
-            &Keys {
-                secret,
-                publishable,
-            },
-            &Shop::of(present),
-        );
+        let gateway = open(&Keys { secret, publishable }, &Shop::of(present));
         let gateway = gateway.map_err(|error| unusable(error.to_string()))?;
         let page = gateway.list(Timestamp(0), None).await.map_err(unusable)?;
         let payment = page.payments.iter().find(|it| !it.order.is_empty());
         let payment = payment.ok_or("the present key lists no recent payment of a shop")?;
         match self.gateway.origin_of(&payment.reference).await? {
             Some(_) => Ok(()),
-            None => Err(format!(
-                "they do not find the payment {}",
-                payment.reference
-            )),
+            None => Err(format!("they do not find the payment {}", payment.reference)),
         }
     }
 
     /// `None` if the key may not read it.
     pub async fn account_id(&self) -> Result<Option<String>, Refusal> {
         let id = self.gateway.account_id().await;
-        id.map_err(|why| {
-            refusal(
-                None,
-                sentence(&format!("The account's id cannot be read: {why}")),
-            )
-        })
+        id.map_err(|why| refusal(None, sentence(&format!("The account's id cannot be read: {why}"))))
     }
 
     /// Creates the shop's webhook, in place of the earlier ones at its address.
@@ -222,19 +203,12 @@ impl Tested {
         })?;
         let mut offer = Vec::new();
         let mut warnings = Vec::from_iter(self.is_test.then(|| TEST_KEYS.to_owned()));
-        for Finding {
-            verdict,
-            subject,
-            text,
-        } in self.findings.iter().chain(&webhook.findings)
-        {
+        for Finding { verdict, subject, text } in self.findings.iter().chain(&webhook.findings) {
             match verdict {
                 Verdict::Works if *subject == "methods" => offer.push(sentence(text)),
                 Verdict::Works => {}
                 Verdict::NotChecked => {
-                    warnings.push(sentence(&format!(
-                        "Usher could not check the {subject}: {text}"
-                    )));
+                    warnings.push(sentence(&format!("Usher could not check the {subject}: {text}")));
                 }
                 Verdict::Warning | Verdict::Stops => warnings.push(sentence(text)),
             }
@@ -259,8 +233,7 @@ impl Keys {
     fn are_test_keys(&self) -> Result<bool, Refusal> {
         let as_secret = |key: &str| is_test_key(key, "sk").or_else(|| is_test_key(key, "rk"));
         let as_publishable = |key: &str| is_test_key(key, "pk");
-        let is_swapped =
-            as_publishable(&self.secret).is_some() && as_secret(&self.publishable).is_some();
+        let is_swapped = as_publishable(&self.secret).is_some() && as_secret(&self.publishable).is_some();
         let (field, text) = match (as_secret(&self.secret), as_publishable(&self.publishable)) {
             (Some(secret), Some(publishable)) if secret == publishable => return Ok(secret),
             _ if is_swapped => (
@@ -304,10 +277,7 @@ fn stopped_by(finding: &Finding) -> Refusal {
             Some(Field::Publishable),
             format!("Stripe refuses the publishable key: {why}"),
         ),
-        ("key", None) => (
-            Some(Field::Secret),
-            format!("Stripe refuses the secret key: {text}"),
-        ),
+        ("key", None) => (Some(Field::Secret), format!("Stripe refuses the secret key: {text}")),
         ("rights", None) => (Some(Field::Secret), text.clone()),
         (GATEWAY, None) => (None, NO_ANSWER.to_owned()),
         _ => (None, format!("Buyers could not pay: {text}")),

@@ -85,9 +85,7 @@ fn write_nodes(text: &mut String, before: &Sample, now: &Sample) {
         let rate = |name: &str| {
             let count = |node: &NodeSample| node.metrics.sum(name, &[]);
             let earlier = before.nodes.get(index).and_then(|(_, node)| node.as_ref());
-            earlier.map_or(0.0, |earlier| {
-                (count(node) - count(earlier)).max(0.0) / seconds
-            })
+            earlier.map_or(0.0, |earlier| (count(node) - count(earlier)).max(0.0) / seconds)
         };
         let groups = &node.status.groups;
         let lags = groups.iter().map(|group| {
@@ -98,9 +96,7 @@ fn write_nodes(text: &mut String, before: &Sample, now: &Sample) {
         let leads = groups
             .iter()
             .filter(|group| group.role == "leader" && !lost.contains(&group.group));
-        let ages = node
-            .metrics
-            .by_number("usher_raft_age_seconds", "group", &[]);
+        let ages = node.metrics.by_number("usher_raft_age_seconds", "group", &[]);
         let view_age = node.metrics.sum("usher_front_view_age_seconds", &[]);
         let id = match node.status.role {
             Role::Front => "-".to_owned(),

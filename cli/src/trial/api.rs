@@ -27,10 +27,7 @@ const PAUSE: Duration = Duration::from_millis(10);
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
     #[error("{request} was refused with {}: {}", refusal.error, refusal.text("detail").unwrap_or("no details"))]
-    Refused {
-        request: String,
-        refusal: Box<Refusal>,
-    },
+    Refused { request: String, refusal: Box<Refusal> },
     #[error("{0}")]
     Unexpected(String),
 }
@@ -132,12 +129,7 @@ impl Api {
     }
 
     /// Starts a session as if an identity provider had verified the address.
-    pub async fn sign_in_as(
-        &self,
-        email: &str,
-        name: &str,
-        role: Option<StaffRole>,
-    ) -> Result<StartedSession, Error> {
+    pub async fn sign_in_as(&self, email: &str, name: &str, role: Option<StaffRole>) -> Result<StartedSession, Error> {
         let identity = oidc::Identity {
             verified_email: Some(email.to_owned()),
             name: Some(name.to_owned()),

@@ -98,9 +98,7 @@ fn report(trial: &Trial, outcome: Result<Samples, CliError>) {
             print_line("The samples are ready.");
         }
         Err(error) => {
-            print_line(&format!(
-                "The samples have failed: {error}. Please start again."
-            ));
+            print_line(&format!("The samples have failed: {error}. Please start again."));
             trial.set_progress(Progress::Failed(error.to_string()));
         }
     }

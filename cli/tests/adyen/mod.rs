@@ -59,13 +59,7 @@ fn balances(adyen: &Server) -> Vec<u64> {
 async fn reconcile(adyen: &Server, cluster: &TestCluster) -> String {
     cluster.await_nothing_outstanding().await;
     adyen.account().pay_out();
-    succeed(&[
-        "payments",
-        "reconcile",
-        "--admin",
-        &cluster.admin_names()[0],
-    ])
-    .await
+    succeed(&["payments", "reconcile", "--admin", &cluster.admin_names()[0]]).await
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -143,20 +137,13 @@ async fn a_buyer_pays_on_the_hosted_page_of_a_named_account() {
     let path = format!("{files}/usher.toml");
     for (more, expected_code, words) in [
         (&*account, 0, "eu at adyen: buyers can pay"),
-        (
-            &account.replace("OperaECOM", "Opera"),
-            1,
-            "Invalid Merchant Account",
-        ),
+        (&account.replace("OperaECOM", "Opera"), 1, "Invalid Merchant Account"),
         ("", 2, "the account `eu` at adyen is missing"),
         ("removed_accounts = ['eu']", 0, "sandbox: buyers can pay"),
     ] {
         std::fs::write(&path, format!("{without_account}{more}")).expect("it can be written");
         let (code, text) = usher(&["payments", "check", "--config", &path]).await;
-        assert!(
-            code == expected_code && text.contains(words),
-            "{code}: {text}"
-        );
+        assert!(code == expected_code && text.contains(words), "{code}: {text}");
     }
 }
 
@@ -197,10 +184,7 @@ async fn the_reconciliation_compares_raw_sums_and_fails_without_a_report() {
     let admin = cluster.admin_names().remove(0);
     let expect = async |expected_code, words: &str| {
         let (code, text) = usher(&["payments", "reconcile", "--admin", &admin]).await;
-        assert!(
-            code == expected_code && text.contains(words),
-            "{code}: {text}"
-        );
+        assert!(code == expected_code && text.contains(words), "{code}: {text}");
     };
     expect(1, "payments.first_report").await;
 
@@ -236,10 +220,7 @@ async fn after_a_restore_refunds_wait_for_the_report_and_a_lost_payment_is_retur
     let backup = root.path().join("backup");
     create(&backup, &cluster.admin_names(), None).await.unwrap();
     let refund = async |config: &Config, order: &Value, ticket: usize| {
-        let path = format!(
-            "/api/v1/orders/{}/refund",
-            order["order_id"].as_str().unwrap()
-        );
+        let path = format!("/api/v1/orders/{}/refund", order["order_id"].as_str().unwrap());
         let body = json!({"ticket_ids": [order["ticket_ids"][ticket]]}).to_string();
         let request = Request::post(&path, body.as_bytes()).with_headers(&event.organizer_header);
         call(config.http, &request).await
@@ -263,10 +244,7 @@ async fn after_a_restore_refunds_wait_for_the_report_and_a_lost_payment_is_retur
     let admin = new[0].admin.to_string();
     let mut command = vec!["backup", "reconcile", "--admin", &admin];
     let (code, text) = usher(&command).await;
-    assert!(
-        code == 1 && text.contains("2 payments of lost orders"),
-        "{text}"
-    );
+    assert!(code == 1 && text.contains("2 payments of lost orders"), "{text}");
     assert_eq!(balances(&adyen), [1_000, 1_000, 2_000]);
     command.push("--apply");
     succeed(&command).await;

@@ -82,9 +82,7 @@ async fn run(mut command: Command) -> String {
 }
 
 async fn install(find: impl FnOnce() -> Option<PathBuf> + Send + 'static) -> Option<PathBuf> {
-    tokio::task::spawn_blocking(find)
-        .await
-        .expect("nothing is missing")
+    tokio::task::spawn_blocking(find).await.expect("nothing is missing")
 }
 
 fn copy(script: &str, to: &Path) {
@@ -99,8 +97,7 @@ async fn the_document_has_no_error() {
     };
     let api = Api::start().await;
     let mut lint = Command::new(redocly);
-    lint.args(["lint", "--extends=recommended"])
-        .arg(&api.document);
+    lint.args(["lint", "--extends=recommended"]).arg(&api.document);
     run(lint).await;
     api.cluster.stop().await;
 }
@@ -126,8 +123,7 @@ async fn compare_answers(role: &str) {
     let token = api.token(role).await;
     let mut test = Command::new(&schemathesis);
     let settings = concat!(env!("CARGO_MANIFEST_DIR"), "/../schemathesis.toml");
-    test.current_dir(api.dir.path())
-        .args(["--config-file", settings]);
+    test.current_dir(api.dir.path()).args(["--config-file", settings]);
     test.arg("run").arg(&api.document).args(["--url", &api.url]);
     test.args(["--phases", "examples,coverage,fuzzing,stateful"]);
     let examples = std::env::var("OPENAPI_EXAMPLES").unwrap_or_else(|_| "10".to_owned());
@@ -179,17 +175,11 @@ async fn generated_clients_buy_a_ticket() {
     assert!(run(buy).await.ends_with(" valid\n"));
 
     // `node` looks for packages in the folders above a script.
-    let packages = compiler
-        .ancestors()
-        .nth(3)
-        .expect("it is in node_modules/.bin");
+    let packages = compiler.ancestors().nth(3).expect("it is in node_modules/.bin");
     let folder = packages.join("buy");
     std::fs::create_dir_all(&folder).expect("the build directory can be written");
     let mut generate = Command::new(compiler.with_file_name("openapi-typescript"));
-    generate
-        .arg(&api.document)
-        .arg("-o")
-        .arg(folder.join("usher.d.ts"));
+    generate.arg(&api.document).arg("-o").arg(folder.join("usher.d.ts"));
     run(generate).await;
     copy("buy.mts", &folder);
     let mut compile = Command::new(&compiler);

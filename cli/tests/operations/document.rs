@@ -46,10 +46,7 @@ fn without_comment(line: &str) -> String {
 fn commands_are_found_under_their_headings_without_comments() {
     let text = "# A\n```sh\nusher x   # why\n# only a comment\n   usher y --to '#1'\n```\n## B\n```toml\nz\n```\n### C\n```sh\nusher z\n```\n";
     let found = procedures(text);
-    let expected = [
-        ("A", vec!["usher x", "usher y --to '#1'"]),
-        ("C", vec!["usher z"]),
-    ];
+    let expected = [("A", vec!["usher x", "usher y --to '#1'"]), ("C", vec!["usher z"])];
     let expected = expected.map(|(heading, commands)| Procedure {
         heading: heading.to_owned(),
         commands: commands.into_iter().map(str::to_owned).collect(),

@@ -25,11 +25,7 @@ impl Environment {
     /// A cluster with this number of nodes, all of which are ready.
     pub async fn ready(nodes: u64) -> Self {
         let mut environment = Self::started(nodes);
-        environment
-            .cluster
-            .initialize()
-            .await
-            .expect("all nodes are ready");
+        environment.cluster.initialize().await.expect("all nodes are ready");
         environment.run("usher cluster watch").await;
         environment
     }
@@ -61,10 +57,7 @@ impl Environment {
     /// Replaces a created configuration file by that of node 1, as if an operator had filled it in.
     pub fn fill_in(&self, name: &str) {
         let created = self.dir.path().join(name);
-        assert!(
-            created.metadata().is_ok_and(|file| file.len() > 0),
-            "{name}"
-        );
+        assert!(created.metadata().is_ok_and(|file| file.len() > 0), "{name}");
         std::fs::copy(self.dir.path().join("node-1.toml"), created).expect("a file");
     }
 
@@ -140,9 +133,7 @@ impl Environment {
         });
         let opened = open_event::create(&apis, &event).await.expect("an event");
         let all_apis = ClusterClient::new(&apis, 1);
-        let token = open_event::token(&all_apis, "ann", "buyer")
-            .await
-            .expect("a token");
+        let token = open_event::token(&all_apis, "ann", "buyer").await.expect("a token");
         let headers = format!("{}Idempotency-Key: one\r\n", bearer(&token));
         let body = json!({"event_id": opened.id, "best_available": {"count": 2}}).to_string();
         let request = Request::post("/api/v1/seats/reserve", body.as_bytes());

@@ -20,9 +20,7 @@ const PROGRAMS: [(&str, &str); 4] = [
 ];
 
 fn run_story(story: &str) {
-    let namespaces = Command::new("unshare")
-        .args(["--net", "--mount", "true"])
-        .output();
+    let namespaces = Command::new("unshare").args(["--net", "--mount", "true"]).output();
     if !namespaces.is_ok_and(|output| output.status.success()) {
         return test_programs::skip("needs root and Linux namespaces");
     }
@@ -39,11 +37,7 @@ fn run_story(story: &str) {
         .output()
         .expect("Python starts");
     let text = [output.stdout, output.stderr].concat();
-    assert!(
-        output.status.success(),
-        "{}",
-        String::from_utf8_lossy(&text)
-    );
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&text));
 }
 
 #[test]

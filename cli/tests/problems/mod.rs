@@ -22,9 +22,7 @@ use workload::local_cluster::{Cluster, Plan};
 use self::observer::{Mailbox, Observer, Patient, REFUSAL};
 use crate::differing_replicas::corrupt;
 use crate::full_disk::{fill_disk, free_disk, unshare_options, with_small_disk};
-use crate::stripe::{
-    GOOD, Reserved, SECRET_KEY, WEBHOOK_SECRET, card, start_stripe, stripe_configs,
-};
+use crate::stripe::{GOOD, Reserved, SECRET_KEY, WEBHOOK_SECRET, card, start_stripe, stripe_configs};
 use crate::support::in_process::{TestCluster, TestProvider, await_ready, configs, open_event};
 use crate::support::{USHER, call, eventually, metrics};
 
@@ -82,8 +80,7 @@ async fn refused_emails_webhooks_and_keys_and_held_money_are_reported_until_thei
     nodes[0].mail = Some(mailbox.settings());
     let (http, node) = (nodes[0].http, Patient::of(&nodes[0], dir.path()));
     let url = format!("http://{http}/webhooks/payments/stripe");
-    let sign_with =
-        |secret| stripe.account().webhook_endpoints = vec![WebhookEndpoint::new(&url, secret)];
+    let sign_with = |secret| stripe.account().webhook_endpoints = vec![WebhookEndpoint::new(&url, secret)];
     let cluster = TestCluster::start_new_ahead(nodes.clone(), ahead_ms.clone()).await;
     let observer = Observer::new(http, node.admin, mailbox.clone()).await;
     let event = open_event(&cluster).await.id;
@@ -104,9 +101,7 @@ async fn refused_emails_webhooks_and_keys_and_held_money_are_reported_until_thei
 
     sign_with("whsec_rolled");
     buy("ann", GOOD).await;
-    let webhooks = observer
-        .appears(&node, "webhook_signatures", "not valid")
-        .await;
+    let webhooks = observer.appears(&node, "webhook_signatures", "not valid").await;
     let refused = metrics(node.admin)
         .await
         .sum("usher_api_payment_webhooks_refused_total", &[]);
@@ -146,9 +141,7 @@ async fn refused_emails_webhooks_and_keys_and_held_money_are_reported_until_thei
     stripe.account().expire_key(SECRET_KEY);
     cluster.stop().await;
     let cluster = TestCluster::start_ahead(nodes.clone(), ahead_ms.clone()).await;
-    let keys = observer
-        .appears(&node, "payment_keys", "api_key_expired")
-        .await;
+    let keys = observer.appears(&node, "payment_keys", "api_key_expired").await;
     observer.is_mailed(&keys, &[&ahead_ms], 5_000).await;
     let rights = ["payment_intent_write", "connected_account_read"];
     stripe.account().add_restricted_key("rk_test_new", &rights);
@@ -204,9 +197,7 @@ async fn replicas_a_clock_and_a_certificate_of_another_node_are_reported_until_t
     await_ready(&nodes, Duration::from_secs(60)).await;
     // The doctor compares the replicas.
     first.doctor().await;
-    let differs = observer
-        .appears(&third, "replica_differs", "serves again")
-        .await;
+    let differs = observer.appears(&third, "replica_differs", "serves again").await;
     observer.is_mailed(&differs, &clocks, 5_000).await;
     fs::remove_dir_all(nodes[2].data_dir.join("evidence")).unwrap();
     observer.disappears(&third, &differs, 1).await;
@@ -219,9 +210,7 @@ async fn replicas_a_clock_and_a_certificate_of_another_node_are_reported_until_t
     let one = TestCluster::start_ahead(nodes[2..].to_vec(), own_ms.clone()).await;
     observer.disappears(&first, &missing, 1).await;
 
-    let certificate = observer
-        .appears(&third, "certificate", "shop.pem expired")
-        .await;
+    let certificate = observer.appears(&third, "certificate", "shop.pem expired").await;
     let clock = observer.appears(&first, "clock", "node 3").await;
     observer.is_mailed(&clock, &clocks, STEP_MS).await;
     observer.is_mailed(&certificate, &[], 0).await;

@@ -44,10 +44,7 @@ impl Mailbox {
     }
 
     pub fn settings(&self) -> Mail {
-        let text = format!(
-            "smtp = 'smtp://{}'\nfrom = 'tickets@example.org'",
-            self.address
-        );
+        let text = format!("smtp = 'smtp://{}'\nfrom = 'tickets@example.org'", self.address);
         toml::from_str(&text).expect("settings")
     }
 
@@ -125,10 +122,7 @@ impl Observer {
     /// Makes a person the shop's admin, who reads the home page at `http`.
     pub async fn new(http: SocketAddr, admin: SocketAddr, mailbox: Arc<Mailbox>) -> Self {
         let admin = admin.to_string();
-        succeed(&[
-            "staff", "add", ADMIN, "--role", "operator", "--admin", &admin,
-        ])
-        .await;
+        succeed(&["staff", "add", ADMIN, "--role", "operator", "--admin", &admin]).await;
         let session = token(&ClusterClient::new(&[http], 1), "olga", "operator").await;
         Self {
             http,

@@ -140,10 +140,7 @@ fn questions(document: &Value, records: &Records) -> Vec<Question> {
         };
         match route.split_once("/{id}") {
             Some((collection, rest)) => {
-                let of_collection = records
-                    .all
-                    .iter()
-                    .filter(|one| one.collection == collection);
+                let of_collection = records.all.iter().filter(|one| one.collection == collection);
                 for record in of_collection {
                     let path = format!("/api/v1/{collection}/{}{rest}", record.id);
                     let readers = [record.reader.clone()];
@@ -184,9 +181,7 @@ impl Recorded {
 
     /// The token's name and the document, if it shows one record of a collection such as `orders`.
     pub fn record_of(&self, collection: &str) -> Option<(&str, &Value)> {
-        let id = self
-            .path()
-            .strip_prefix(&format!("/api/v1/{collection}/"))?;
+        let id = self.path().strip_prefix(&format!("/api/v1/{collection}/"))?;
         let token = self.question.token.as_deref()?;
         (self.status == 200 && !id.contains('/')).then_some((token, &self.body))
     }
@@ -258,11 +253,7 @@ pub fn is_old_typed_code(ticket: &Value, code: &str) -> bool {
 /// Whether a recorded field has ended with the typed codes from below cluster version 5. Their tickets show new codes, and
 /// `held::scan_tickets` checks what the recorded ones do at a door.
 fn is_about_old_codes(record: &Value, field: &str) -> bool {
-    let is_old = |field: &str| {
-        record[field]
-            .as_str()
-            .is_some_and(|it| is_old_typed_code(record, it))
-    };
+    let is_old = |field: &str| record[field].as_str().is_some_and(|it| is_old_typed_code(record, it));
     match field {
         "code" | "short_code" => is_old("short_code"),
         "code_end" => is_old(field),
@@ -274,10 +265,7 @@ fn is_about_old_codes(record: &Value, field: &str) -> bool {
 fn compare_values(old: &Value, new: &Value, place: &str, changes: &mut Vec<String>) {
     match (old, new) {
         (Value::Object(fields), Value::Object(new)) => {
-            for (name, value) in fields
-                .iter()
-                .filter(|(name, _)| !is_about_old_codes(old, name))
-            {
+            for (name, value) in fields.iter().filter(|(name, _)| !is_about_old_codes(old, name)) {
                 let place = format!("{place} {name}");
                 match new.get(name) {
                     Some(new) if has_only_grown(name, value, new) => {}
@@ -308,13 +296,9 @@ fn compare_values(old: &Value, new: &Value, place: &str, changes: &mut Vec<Strin
 
 fn has_only_grown(name: &str, old: &Value, new: &Value) -> bool {
     match (old, new) {
-        (Value::Number(old), Value::Number(new)) => {
-            RISING.contains(&name) && new.as_u64() >= old.as_u64()
-        }
+        (Value::Number(old), Value::Number(new)) => RISING.contains(&name) && new.as_u64() >= old.as_u64(),
         // RFC 3339, always with milliseconds and in UTC. `next` can also be an id.
-        (Value::String(old), Value::String(new)) => {
-            RISING.contains(&name) && name != "next" && new >= old
-        }
+        (Value::String(old), Value::String(new)) => RISING.contains(&name) && name != "next" && new >= old,
         _ => false,
     }
 }

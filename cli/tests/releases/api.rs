@@ -47,8 +47,7 @@ impl Answer {
     /// A field that the answer must have.
     pub fn text(&self, field: &str) -> String {
         let text = self.body[field].as_str();
-        text.unwrap_or_else(|| panic!("no {field} in {}", self.body))
-            .to_owned()
+        text.unwrap_or_else(|| panic!("no {field} in {}", self.body)).to_owned()
     }
 }
 
@@ -140,11 +139,7 @@ impl Api {
                 let status = answer.status;
                 let mut observed = self.observed.lock().expect("no panic");
                 observe(&mut observed, (method, path), status, &body);
-                return Answer {
-                    status,
-                    body,
-                    content,
-                };
+                return Answer { status, body, content };
             }
             tokio::time::sleep(POLL_INTERVAL).await;
         }
@@ -158,9 +153,7 @@ impl Api {
     /// The text that Prometheus scrapes.
     pub async fn metrics(&self) -> String {
         let mut connection = Connection::new(self.admin).with_answer_bytes_max(ANSWER_BYTES_MAX);
-        let answer = connection
-            .call(&Request::get("/metrics"), ATTEMPT_TIMEOUT)
-            .await;
+        let answer = connection.call(&Request::get("/metrics"), ATTEMPT_TIMEOUT).await;
         String::from_utf8_lossy(answer.expect("an answer").body).into_owned()
     }
 
@@ -169,9 +162,7 @@ impl Api {
         let start = Instant::now();
         loop {
             let mut connection = Connection::new(self.http);
-            let answer = connection
-                .call(&Request::get("/readyz"), ATTEMPT_TIMEOUT)
-                .await;
+            let answer = connection.call(&Request::get("/readyz"), ATTEMPT_TIMEOUT).await;
             let status = answer.map(|answer| answer.status);
             if matches!(status, Ok(200)) {
                 return;
@@ -187,13 +178,8 @@ impl Api {
     }
 
     pub async fn get(&self, path: &str, token: Option<&str>) -> Answer {
-        self.send(
-            Listener::Http,
-            ("GET", path),
-            ("application/json", b""),
-            token,
-        )
-        .await
+        self.send(Listener::Http, ("GET", path), ("application/json", b""), token)
+            .await
     }
 
     /// Sends a document as `token`. The answer must be a success.
@@ -203,14 +189,9 @@ impl Api {
             body => body.to_string(),
         };
         let body = ("application/json", text.as_bytes());
-        let answer = self
-            .send(Listener::Http, (method, path), body, Some(token))
-            .await;
+        let answer = self.send(Listener::Http, (method, path), body, Some(token)).await;
         let (status, told) = (answer.status, &answer.body);
-        assert!(
-            (200..300).contains(&status),
-            "{method} {path} {text}: {status} {told}"
-        );
+        assert!((200..300).contains(&status), "{method} {path} {text}: {status} {told}");
         answer
     }
 
@@ -222,9 +203,7 @@ impl Api {
     pub async fn sign_in(&mut self, person: &str, role: &str) {
         let body = json!({ "subject": person, "role": role }).to_string();
         let body = ("application/json", body.as_bytes());
-        let answer = self
-            .send(Listener::Http, ("POST", "/dev/token"), body, None)
-            .await;
+        let answer = self.send(Listener::Http, ("POST", "/dev/token"), body, None).await;
         self.tokens.insert(person.to_owned(), answer.text("token"));
     }
 
@@ -237,10 +216,7 @@ impl Api {
                 return;
             }
             let body = &answer.body;
-            assert!(
-                start.elapsed() < STATE_TIMEOUT,
-                "{path} is not {wanted}: {body}"
-            );
+            assert!(start.elapsed() < STATE_TIMEOUT, "{path} is not {wanted}: {body}");
             tokio::time::sleep(POLL_INTERVAL).await;
         }
     }

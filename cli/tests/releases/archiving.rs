@@ -24,15 +24,9 @@ pub async fn archive_and_restore(api: &Api, recorded: &[Recorded]) {
 
     for event in &events {
         let path = format!("/api/v1/events/{event}");
-        api.post(&format!("{path}/restore"), &Value::Null, ORGANIZER)
+        api.post(&format!("{path}/restore"), &Value::Null, ORGANIZER).await;
+        api.await_state(&format!("{path}/archive"), Some(ORGANIZER), "status", "live")
             .await;
-        api.await_state(
-            &format!("{path}/archive"),
-            Some(ORGANIZER),
-            "status",
-            "live",
-        )
-        .await;
     }
     assert_eq!(answers::compare(api, &before).await, [""; 0], "restored");
 }
@@ -64,8 +58,7 @@ async fn dismiss_reversals(api: &Api) {
     for entry in entries.filter(|it| it["reason"] == "reversal") {
         let id = entry["entry_id"].as_str().expect("an id");
         let path = format!("/api/v1/organizer/bank/entries/{id}");
-        api.post(&path, &json!({"action": "dismiss"}), ORGANIZER)
-            .await;
+        api.post(&path, &json!({"action": "dismiss"}), ORGANIZER).await;
     }
 }
 
@@ -86,8 +79,7 @@ async fn finish_sales(api: &Api, recorded: &[Recorded]) -> Vec<String> {
         let event_id = id(event, "event_id");
         if event["sale"] == "open" || event["sale"] == "paused" {
             let path = format!("/api/v1/events/{event_id}/sale");
-            api.change("PATCH", &path, &json!({"action": "close"}), ORGANIZER)
-                .await;
+            api.change("PATCH", &path, &json!({"action": "close"}), ORGANIZER).await;
         }
         events.push(event_id);
     }
@@ -103,10 +95,7 @@ async fn await_dropped(api: &Api, events: &[String]) {
             if !events.iter().any(|event| shown.contains(event)) {
                 break;
             }
-            assert!(
-                start.elapsed() < STATE_TIMEOUT,
-                "shard {shard} keeps an event"
-            );
+            assert!(start.elapsed() < STATE_TIMEOUT, "shard {shard} keeps an event");
             tokio::time::sleep(POLL_INTERVAL).await;
         }
     }

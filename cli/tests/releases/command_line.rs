@@ -92,9 +92,7 @@ fn parse_help(command: &str, text: &str, entries: &mut Vec<Entry>) -> Vec<String
                     .collect(),
             };
             // Every command has a help.
-            let names = names
-                .into_iter()
-                .filter(|name| !["-h", "--help"].contains(name));
+            let names = names.into_iter().filter(|name| !["-h", "--help"].contains(name));
             let first = entries.len();
             entries.extend(names.map(|name| Entry {
                 takes_value,
@@ -124,15 +122,10 @@ fn add_remark(argument: &mut Entry, line: &str) {
         argument.env = Some(variable.trim_end_matches('=').to_owned());
     }
     if let Some(values) = remark("[possible values: ") {
-        argument
-            .values
-            .extend(values.split(", ").map(str::to_owned));
+        argument.values.extend(values.split(", ").map(str::to_owned));
     }
     // A list with a line for each value.
-    if let Some((value, _)) = line
-        .strip_prefix("- ")
-        .and_then(|line| line.split_once(':'))
-    {
+    if let Some((value, _)) = line.strip_prefix("- ").and_then(|line| line.split_once(':')) {
         argument.values.insert(value.to_owned());
     }
 }
@@ -163,9 +156,7 @@ fn compare_command(present: &clap::Command, old: &[&Entry], changes: &mut Vec<St
         let name = entry.argument.as_deref().expect("an argument");
         let found = match name.strip_prefix('-') {
             None => positionals.next(),
-            Some(_) => present
-                .get_arguments()
-                .find(|argument| has_name(argument, name)),
+            Some(_) => present.get_arguments().find(|argument| has_name(argument, name)),
         };
         let mut changed = |what: String| {
             let command = format!("usher {}", entry.command);
@@ -182,17 +173,12 @@ fn compare_command(present: &clap::Command, old: &[&Entry], changes: &mut Vec<St
         if found.is_required_set() && !entry.is_required {
             changed("is required".to_owned());
         }
-        let defaults = found
-            .get_default_values()
-            .iter()
-            .map(|value| value.to_string_lossy());
+        let defaults = found.get_default_values().iter().map(|value| value.to_string_lossy());
         let default = defaults.collect::<Vec<_>>().join(" ");
         if entry.default.as_ref().is_some_and(|old| *old != default) {
             changed(format!("default {:?} -> {default:?}", entry.default));
         }
-        let env = found
-            .get_env()
-            .map(|name| name.to_string_lossy().into_owned());
+        let env = found.get_env().map(|name| name.to_string_lossy().into_owned());
         if entry.env.is_some() && entry.env != env {
             changed(format!("environment variable {:?} -> {env:?}", entry.env));
         }
@@ -203,9 +189,7 @@ fn compare_command(present: &clap::Command, old: &[&Entry], changes: &mut Vec<St
             changed(format!("refuses {refused:?}"));
         }
     }
-    let required = present
-        .get_arguments()
-        .filter(|argument| argument.is_required_set());
+    let required = present.get_arguments().filter(|argument| argument.is_required_set());
     for new in required.filter(|argument| !known.contains(&argument.get_id())) {
         changes.push(format!("usher {}: requires {new}", present.get_name()));
     }
@@ -231,14 +215,9 @@ fn arguments_are_read_from_both_layouts_of_the_help() {
     let short = "Makes it.\n\nUsage: usher make [OPTIONS] --to <DIR> <FILE>\n\nArguments:\n  <FILE>  The file\n\nOptions:\n      --to <DIR>   Where\n  -n, --number <N>  How many [default: 3]\n      --fast       Soon\n  -h, --help       Print help\n";
     let mut entries = Vec::new();
     assert_eq!(parse_help("make", short, &mut entries), [""; 0]);
-    let names = entries
-        .iter()
-        .map(|entry| entry.argument.as_deref().unwrap_or("make"));
+    let names = entries.iter().map(|entry| entry.argument.as_deref().unwrap_or("make"));
     let names: Vec<&str> = names.collect();
-    assert_eq!(
-        names,
-        ["make", "<FILE>", "--to", "-n", "--number", "--fast"]
-    );
+    assert_eq!(names, ["make", "<FILE>", "--to", "-n", "--number", "--fast"]);
     let required = entries.iter().filter(|entry| entry.is_required).count();
     assert_eq!(required, 2);
     assert!(entries[4].takes_value && !entries[5].takes_value);
@@ -248,8 +227,5 @@ fn arguments_are_read_from_both_layouts_of_the_help() {
     let mut entries = Vec::new();
     assert_eq!(parse_help("", long, &mut entries), ["make"]);
     assert_eq!(entries[1].env.as_deref(), Some("USHER_CONFIG"));
-    assert_eq!(
-        entries[2].values.iter().collect::<Vec<_>>(),
-        ["fast", "slow"]
-    );
+    assert_eq!(entries[2].values.iter().collect::<Vec<_>>(), ["fast", "slow"]);
 }

@@ -38,10 +38,7 @@ pub fn are_intended(scope: &str, found: &[String]) -> bool {
 
 fn unexpected_in(intended: &Intended, scope: &str, found: &[String]) -> Vec<String> {
     let found: BTreeSet<String> = found.iter().map(|what| format!("{scope}{what}")).collect();
-    let listed = intended
-        .change
-        .iter()
-        .filter(|change| change.what.starts_with(scope));
+    let listed = intended.change.iter().filter(|change| change.what.starts_with(scope));
     let listed: BTreeSet<String> = listed
         .inspect(|change| assert!(!change.reason.is_empty(), "no reason: {}", change.what))
         .map(|change| change.what.clone())

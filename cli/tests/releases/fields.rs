@@ -21,16 +21,9 @@ pub struct Observed {
 }
 
 /// Adds an answer to those of the same kind of request.
-pub fn observe(
-    observed: &mut Vec<Observed>,
-    (method, path): (&str, &str),
-    status: u16,
-    body: &Value,
-) {
+pub fn observe(observed: &mut Vec<Observed>, (method, path): (&str, &str), status: u16, body: &Value) {
     let path = path.split('?').next().unwrap_or_default();
-    let parts = path
-        .split('/')
-        .map(|part| if is_id(part) { "{id}" } else { part });
+    let parts = path.split('/').map(|part| if is_id(part) { "{id}" } else { part });
     let path = parts.collect::<Vec<_>>().join("/");
     let request = format!("{method} {path} {}xx", status / 100);
     let known = observed.iter().position(|one| one.request == request);
@@ -46,10 +39,7 @@ pub fn observe(
 
 /// A UUID, or the id of an API key.
 fn is_id(part: &str) -> bool {
-    part.len() >= 16
-        && part
-            .chars()
-            .all(|one| one.is_ascii_hexdigit() || one == '-')
+    part.len() >= 16 && part.chars().all(|one| one.is_ascii_hexdigit() || one == '-')
 }
 
 fn add_fields(value: &Value, path: &str, fields: &mut Fields) {
@@ -61,10 +51,7 @@ fn add_fields(value: &Value, path: &str, fields: &mut Fields) {
         Value::Array(_) => "array",
         Value::Object(_) => "object",
     };
-    fields
-        .entry(path.to_owned())
-        .or_default()
-        .insert(kind.to_owned());
+    fields.entry(path.to_owned()).or_default().insert(kind.to_owned());
     match value {
         Value::Array(values) => {
             for value in values {

@@ -152,10 +152,7 @@ impl Folder {
     }
 
     pub fn write_json(&self, file: &str, value: &impl Serialize) {
-        self.write(
-            file,
-            &serde_json::to_string_pretty(value).expect("plain data"),
-        );
+        self.write(file, &serde_json::to_string_pretty(value).expect("plain data"));
     }
 
     pub fn answers(&self) -> Vec<Recorded> {

@@ -78,8 +78,7 @@ impl Use {
         };
         let (target, body) = ((&*self.method, &*self.path), (kind, self.body.as_bytes()));
         let (token, key) = (self.token.as_deref(), self.idempotency_key.as_deref());
-        api.send_keyed(Listener::Http, target, body, token, key)
-            .await
+        api.send_keyed(Listener::Http, target, body, token, key).await
     }
 
     /// How an answer differs from the expected one.
@@ -118,10 +117,7 @@ pub async fn scan_tickets(api: &Api, recorded: &[Recorded]) {
             let mut scanned = scan(code, None).await;
             if scanned["result"] == "too_early" {
                 let door = json!({"name": "North", "from": "2000-01-01T00:00:00Z"});
-                let (path, open) = (
-                    format!("/api/v1/events/{event}"),
-                    json!({"about": {"doors": [door]}}),
-                );
+                let (path, open) = (format!("/api/v1/events/{event}"), json!({"about": {"doors": [door]}}));
                 api.change("PATCH", &path, &open, ORGANIZER).await;
                 scanned = scan(code, None).await;
             }

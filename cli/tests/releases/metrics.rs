@@ -51,12 +51,7 @@ fn label_names(labels: &str) -> Vec<String> {
 pub fn compare(old: &[Metric], new: &[Metric]) -> Vec<String> {
     let new: BTreeMap<&str, &Metric> = new.iter().map(|one| (&*one.name, one)).collect();
     let mut changes = Vec::new();
-    for Metric {
-        name,
-        r#type,
-        labels,
-    } in old
-    {
+    for Metric { name, r#type, labels } in old {
         match new.get(&**name) {
             None => changes.push(format!("{name} is gone")),
             Some(new) if new.r#type != *r#type => {
@@ -76,15 +71,9 @@ fn names_types_and_labels_of_metrics_are_compared() {
     let old = parse(
         "# HELP a Text {b}.\n# TYPE a counter\na_total{route=\"x,y\",status=\"200\"} 7\n# TYPE b histogram\nb_bucket{le=\"1\"} 0\n",
     );
-    assert_eq!(
-        old[0].labels.iter().collect::<Vec<_>>(),
-        ["route", "status"]
-    );
+    assert_eq!(old[0].labels.iter().collect::<Vec<_>>(), ["route", "status"]);
     assert!(old[1].labels.is_empty());
     assert_eq!(compare(&old, &old), [""; 0]);
     let new = parse("# TYPE a gauge\na 7\n");
-    assert_eq!(
-        compare(&old, &new),
-        ["a: type counter -> gauge", "b is gone"]
-    );
+    assert_eq!(compare(&old, &new), ["a: type counter -> gauge", "b is gone"]);
 }

@@ -58,8 +58,7 @@ impl Changes {
 #[track_caller]
 fn check(changes: impl IntoIterator<Item = Changes>) {
     let changes = changes.into_iter();
-    let wrong =
-        changes.flat_map(|Changes { scope, found }| differences::unexpected(&scope, &found));
+    let wrong = changes.flat_map(|Changes { scope, found }| differences::unexpected(&scope, &found));
     let wrong: Vec<String> = wrong.collect();
     let text = wrong.join("\n");
     assert!(wrong.is_empty(), "{} changes:\n{text}", wrong.len());
@@ -126,10 +125,7 @@ async fn a_release_can_be_recorded_and_offers_what_the_previous_one_has_offered(
     let present = Folder::new(dir.path().join("present"));
     recorder::record_stopped(Path::new(USHER), &present).await;
     assert_eq!(stored_data::compare_data(&present).await, [""; 0]);
-    let (old, new) = (
-        Folder::previous_release().interfaces(),
-        present.interfaces(),
-    );
+    let (old, new) = (Folder::previous_release().interfaces(), present.interfaces());
     let (routes, fields, metrics) = ("openapi.json", "fields.jsonl", "metrics.jsonl");
     let routes = openapi::compare(&old.read_json(routes), &new.read_json(routes));
     let fields = fields::compare(&old.read_lines(fields), &new.read_lines(fields));

@@ -109,9 +109,7 @@ impl OpenWork {
     /// Whether no payment has ended yet.
     pub async fn are_payments_open(&self, api: &Api) -> bool {
         let is_open = async |(order, (buyer, ..)): (_, (&str, _, _, _))| {
-            let order = api
-                .get(&format!("/api/v1/orders/{order}"), Some(buyer))
-                .await;
+            let order = api.get(&format!("/api/v1/orders/{order}"), Some(buyer)).await;
             ["action_required", "processing"].contains(&&*order.text("status"))
         };
         let are_open = join_all(self.orders.iter().zip(PAYMENTS).map(is_open)).await;
@@ -120,8 +118,7 @@ impl OpenWork {
 
     /// Kills all nodes during the reservations. The provider then carries out the calls that it has got.
     pub async fn kill(&self, cluster: &mut Cluster, api: &Api) {
-        let (mut unanswered, mut interval) =
-            (FuturesUnordered::new(), self.reservation_time / IN_FLIGHT);
+        let (mut unanswered, mut interval) = (FuturesUnordered::new(), self.reservation_time / IN_FLIGHT);
         for (sent, reservation) in (1..).zip(&self.reservations[PAYMENTS.len()..]) {
             unanswered.push(reservation.send(api));
             if timeout(interval, unanswered.by_ref().count()).await.is_ok() {
@@ -145,14 +142,12 @@ impl OpenWork {
     /// Each reservation gets its seats, each payment its outcome, and no buyer is charged twice.
     pub async fn finish_sales(&self, api: &Api, provider: SocketAddr) {
         join_all(self.reservations.iter().map(|it| it.send(api))).await;
-        self.await_outcomes(api, provider, |buyer| buyer != REFUNDED)
-            .await;
+        self.await_outcomes(api, provider, |buyer| buyer != REFUNDED).await;
     }
 
     /// The refund ends, which needs cluster version 8. No work is left then.
     pub async fn finish_refund(&self, api: &Api, provider: SocketAddr) {
-        self.await_outcomes(api, provider, |buyer| buyer == REFUNDED)
-            .await;
+        self.await_outcomes(api, provider, |buyer| buyer == REFUNDED).await;
         for shard in 1..=SHARDS {
             let path = format!("/admin/audit?group={shard}");
             eventually(async || {
@@ -199,8 +194,7 @@ async fn open_sale(api: &mut Api) -> Vec<Use> {
     let path = format!("/api/v1/events/{event}");
     api.await_state(&path, None, "sale", "open").await;
     let code = json!({"name": "Flyer", "code": "FLYER", "discount": {"share": 1_000}});
-    api.post(&format!("{path}/vouchers"), &code, ORGANIZER)
-        .await;
+    api.post(&format!("{path}/vouchers"), &code, ORGANIZER).await;
     let others = (1..=RESERVATIONS).map(|number| format!("reserving {number}"));
     let buyers = PAYMENTS.iter().map(|it| it.0.to_owned()).chain(others);
     let mut reservations = Vec::new();
@@ -255,9 +249,7 @@ pub async fn open_transactions(data: &Path) -> usize {
         for entry in &log.entries {
             replica.apply(entry).expect("a valid entry");
         }
-        open += ledger.read(|ledger, _, _| {
-            ledger.pending_transactions().count() + ledger.prepared_steps().count()
-        });
+        open += ledger.read(|ledger, _, _| ledger.pending_transactions().count() + ledger.prepared_steps().count());
     }
     data.close().await;
     open

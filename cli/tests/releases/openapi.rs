@@ -26,9 +26,7 @@ type Fields = BTreeMap<String, Field>;
 pub fn compare(old: &Value, new: &Value) -> Vec<String> {
     let mut changes = Vec::new();
     for (path, item) in object(&old["paths"]) {
-        for (method, operation) in
-            object(item).filter(|(_, operation)| operation["responses"].is_object())
-        {
+        for (method, operation) in object(item).filter(|(_, operation)| operation["responses"].is_object()) {
             let name = format!("{} {path}", method.to_uppercase());
             let found = new["paths"].get(path).and_then(|item| item.get(method));
             let Some(found) = found else {
@@ -62,9 +60,7 @@ fn remove_descriptions(value: &mut Value) {
     match value {
         Value::Object(fields) => {
             // A field can have one of these names as well, and is then described by an object.
-            fields.retain(|name, value| {
-                !value.is_string() || !["description", "summary"].contains(&&**name)
-            });
+            fields.retain(|name, value| !value.is_string() || !["description", "summary"].contains(&&**name));
             fields.values_mut().for_each(remove_descriptions);
         }
         Value::Array(values) => values.iter_mut().for_each(remove_descriptions),
@@ -145,23 +141,14 @@ impl Comparison<'_> {
             }
             let accepts = |kind: &String| {
                 let types = &found.types;
-                types.is_empty()
-                    || types.contains(kind)
-                    || kind == "integer" && types.contains("number")
+                types.is_empty() || types.contains(kind) || kind == "integer" && types.contains("number")
             };
-            if !field.types.iter().all(accepts) || field.types.is_empty() && !found.types.is_empty()
-            {
-                self.changed(&format!(
-                    "{place}: type {:?} -> {:?}",
-                    field.types, found.types
-                ));
+            if !field.types.iter().all(accepts) || field.types.is_empty() && !found.types.is_empty() {
+                self.changed(&format!("{place}: type {:?} -> {:?}", field.types, found.types));
             }
             let refused: Vec<_> = field.values.difference(&found.values).collect();
             if !found.values.is_empty() && (!refused.is_empty() || field.values.is_empty()) {
-                self.changed(&format!(
-                    "{place}: values {:?} -> {:?}",
-                    field.values, found.values
-                ));
+                self.changed(&format!("{place}: values {:?} -> {:?}", field.values, found.values));
             }
             for (limit, new) in &found.limits {
                 if is_stricter(limit, field.limits.get(limit), new) {
@@ -214,17 +201,10 @@ impl Comparison<'_> {
             }
             let expected = |kind: &String| {
                 let types = &field.types;
-                types.is_empty()
-                    || types.contains(kind)
-                    || kind == "integer" && types.contains("number")
+                types.is_empty() || types.contains(kind) || kind == "integer" && types.contains("number")
             };
-            if !found.types.iter().all(expected)
-                || found.types.is_empty() && !field.types.is_empty()
-            {
-                self.changed(&format!(
-                    "{place}: type {:?} -> {:?}",
-                    field.types, found.types
-                ));
+            if !found.types.iter().all(expected) || found.types.is_empty() && !field.types.is_empty() {
+                self.changed(&format!("{place}: type {:?} -> {:?}", field.types, found.types));
             }
             let gone: Vec<_> = field.values.difference(&found.values).collect();
             if !found.values.is_empty() && !gone.is_empty() {
@@ -245,9 +225,7 @@ fn is_required(value: &Value) -> bool {
 /// Follows references within the document.
 fn resolve<'a>(document: &'a Value, mut value: &'a Value) -> &'a Value {
     while let Some(place) = value.get("$ref").and_then(Value::as_str) {
-        let pointer = place
-            .strip_prefix('#')
-            .expect("a reference within the document");
+        let pointer = place.strip_prefix('#').expect("a reference within the document");
         value = document.pointer(pointer).expect("references have a target");
     }
     value
@@ -261,9 +239,7 @@ fn parameters<'a>(document: &'a Value, operation: &'a Value) -> BTreeMap<String,
         let text = |field: &str| parameter[field].as_str().unwrap_or_default().to_owned();
         format!("{} {}", text("in"), text("name"))
     };
-    listed
-        .map(|parameter| (name(parameter), parameter))
-        .collect()
+    listed.map(|parameter| (name(parameter), parameter)).collect()
 }
 
 /// Headers that the document describes as credentials instead of parameters.
@@ -283,13 +259,7 @@ fn fields(document: &Value, schema: &Value) -> Fields {
     found
 }
 
-fn add_fields(
-    document: &Value,
-    schema: &Value,
-    (path, is_required): (&str, bool),
-    depth: usize,
-    found: &mut Fields,
-) {
+fn add_fields(document: &Value, schema: &Value, (path, is_required): (&str, bool), depth: usize, found: &mut Fields) {
     let schema = resolve(document, schema);
     if depth > DEPTH_MAX {
         return;
@@ -299,16 +269,12 @@ fn add_fields(
         ..Field::default()
     });
     let types = &schema["type"];
-    let types = types
-        .as_array()
-        .map_or(std::slice::from_ref(types), Vec::as_slice);
+    let types = types.as_array().map_or(std::slice::from_ref(types), Vec::as_slice);
     field
         .types
         .extend(types.iter().filter_map(Value::as_str).map(str::to_owned));
     let values = schema["enum"].as_array().into_iter().flatten();
-    field
-        .values
-        .extend(values.filter_map(Value::as_str).map(str::to_owned));
+    field.values.extend(values.filter_map(Value::as_str).map(str::to_owned));
     for limit in LIMITS {
         let Some(value) = schema.get(limit) else {
             continue;
@@ -378,8 +344,7 @@ fn stricter_requests_and_poorer_answers_are_found() {
     use serde_json::json;
     let document = |request: Value, answer: Value| {
         let schema = |properties: Value, required: &str| {
-            let schema =
-                json!({"type": "object", "properties": properties, "required": [required]});
+            let schema = json!({"type": "object", "properties": properties, "required": [required]});
             json!({"content": {"application/json": {"schema": schema}}})
         };
         json!({"paths": {"/a": {"post": {

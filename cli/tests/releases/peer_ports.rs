@@ -44,8 +44,6 @@ impl PeerPorts {
     }
 
     pub fn addresses(&self) -> impl Iterator<Item = SocketAddr> {
-        self.0
-            .iter()
-            .map(|it| it.local_addr().expect("it is bound"))
+        self.0.iter().map(|it| it.local_addr().expect("it is bound"))
     }
 }

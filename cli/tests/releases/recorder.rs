@@ -66,9 +66,7 @@ pub async fn record_killed(program: &Path, origin: Origin<'_>, to: &Folder) {
             open.push(open_transactions(&node.dir).await);
         }
         let name = &to.name;
-        eprintln!(
-            "{name}: open payments: {are_payments_open}; open transactions on each node: {open:?}"
-        );
+        eprintln!("{name}: open payments: {are_payments_open}; open transactions on each node: {open:?}");
         if are_payments_open && !open.contains(&0) {
             return;
         }
@@ -153,14 +151,7 @@ impl<'a> Run<'a> {
     }
 
     /// Writes the recording. No node is running.
-    fn store(
-        &self,
-        api: Api,
-        answers: &[Recorded],
-        records: Records,
-        open_work: Option<OpenWork>,
-        to: &Folder,
-    ) {
+    fn store(&self, api: Api, answers: &[Recorded], records: Records, open_work: Option<OpenWork>, to: &Folder) {
         let identity = Identity {
             recorded_at_ms: now_ms().cast_unsigned(),
             cluster_id: CLUSTER_ID.parse().expect("an id"),

@@ -120,9 +120,7 @@ impl<'a> Sale<'a> {
         let path = format!("/api/v1/orders/{order}");
         let method = json!({ "payment_method": "pm_ok" });
         self.api.post(&format!("{path}/pay"), &method, buyer).await;
-        self.api
-            .await_state(&path, Some(buyer), "status", "paid")
-            .await;
+        self.api.await_state(&path, Some(buyer), "status", "paid").await;
         let paid = self.api.get(&path, Some(buyer)).await;
         let tickets = paid.body["ticket_ids"].as_array().expect("tickets").clone();
         for ticket in tickets {
@@ -176,15 +174,10 @@ impl<'a> Sale<'a> {
                 ]}),
             )
             .await;
-        let floor =
-            |count: u32| json!({"general_admission": [{"section": "Floor", "count": count}]});
+        let floor = |count: u32| json!({"general_admission": [{"section": "Floor", "count": count}]});
         let both = json!({"seat_ids": ["Stalls-2-1", "Süd-1-1"]});
-        self.reserve(
-            "ann",
-            &event,
-            json!({"seat_ids": ["Stalls-3-1", "Stalls-3-2"]}),
-        )
-        .await;
+        self.reserve("ann", &event, json!({"seat_ids": ["Stalls-3-1", "Stalls-3-2"]}))
+            .await;
         self.reserve("ben", &event, floor(3)).await;
         let paid = self.reserve("ann", &event, both).await;
         self.pay("ann", &paid).await;
@@ -197,10 +190,7 @@ impl<'a> Sale<'a> {
         let pay = format!("/api/v1/orders/{declined}/pay");
         let body = json!({"payment_method": "pm_decline"}).to_string();
         let body = ("application/json", body.as_bytes());
-        let answer = self
-            .api
-            .send(Listener::Http, ("POST", &pay), body, Some("dan"))
-            .await;
+        let answer = self.api.send(Listener::Http, ("POST", &pay), body, Some("dan")).await;
         assert_eq!(answer.status, 402, "{}", answer.body);
 
         let cancelled = self
@@ -214,21 +204,15 @@ impl<'a> Sale<'a> {
             .await;
         self.pay("ben", &refunded).await;
         let path = format!("/api/v1/orders/{refunded}");
-        self.api
-            .post(&format!("{path}/refund"), &Value::Null, ORGANIZER)
-            .await;
-        self.api
-            .await_state(&path, Some("ben"), "status", "refunded")
-            .await;
+        self.api.post(&format!("{path}/refund"), &Value::Null, ORGANIZER).await;
+        self.api.await_state(&path, Some("ben"), "status", "refunded").await;
 
         let sections = json!([{"name": "Floor", "capacity": 5, "price": 900}]);
         let short = json!({"hold_seconds": 1, "sections": sections});
         let short = self.event("Short holds", short).await;
         let expired = self.reserve("cat", &short, floor(1)).await;
         let path = format!("/api/v1/orders/{expired}");
-        self.api
-            .await_state(&path, Some("cat"), "status", "expired")
-            .await;
+        self.api.await_state(&path, Some("cat"), "status", "expired").await;
     }
 
     /// A waiting room whose places are drawn, and one that is still waiting.
@@ -281,9 +265,7 @@ impl<'a> Sale<'a> {
             self.change_sale(&event, action).await;
             if action == "cancel" {
                 let path = format!("/api/v1/orders/{order}");
-                self.api
-                    .await_state(&path, Some("ann"), "status", "refunded")
-                    .await;
+                self.api.await_state(&path, Some("ann"), "status", "refunded").await;
             }
         }
     }
@@ -352,14 +334,10 @@ impl<'a> Sale<'a> {
         let me = "/api/v1/me";
         self.api.change("DELETE", me, &Value::Null, erased).await;
         self.api.tokens.remove(erased);
-        self.api
-            .change("PATCH", me, &json!({"name": "Eve"}), person)
-            .await;
+        self.api.change("PATCH", me, &json!({"name": "Eve"}), person).await;
         self.records.people.push(person.to_owned());
         let sections = json!([{"name": "Floor", "capacity": 5, "price": 100}]);
-        let event = self
-            .event("With a mail", json!({ "sections": sections }))
-            .await;
+        let event = self.event("With a mail", json!({ "sections": sections })).await;
         let floor = json!({"general_admission": [{"section": "Floor", "count": 1}]});
         let order = self.reserve(person, &event, floor).await;
         self.pay(person, &order).await;
@@ -369,10 +347,7 @@ impl<'a> Sale<'a> {
     /// Runs a command of the release for its own node.
     fn usher(&self, arguments: &[&str]) -> String {
         let mut command = Command::new(self.program);
-        command
-            .args(arguments)
-            .arg("--admin")
-            .arg(self.api.admin.to_string());
+        command.args(arguments).arg("--admin").arg(self.api.admin.to_string());
         let output = command.output().expect("the program starts");
         assert!(output.status.success(), "{arguments:?}: {output:?}");
         String::from_utf8(output.stdout).expect("UTF-8")
@@ -402,9 +377,7 @@ impl<'a> Sale<'a> {
             let name = format!("{role} key");
             let create = ["key", "create", "--role", role, "--name", &name];
             let told = self.usher(&[&create, more].concat());
-            let key = told
-                .split_whitespace()
-                .find(|word| word.starts_with("usher_"));
+            let key = told.split_whitespace().find(|word| word.starts_with("usher_"));
             let key = key.expect("the key is shown once").to_owned();
             if role == "gate" {
                 let id = key.split('_').nth(1).expect("the public part");

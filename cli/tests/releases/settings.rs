@@ -45,10 +45,7 @@ pub fn record(program: &Path, folder: &Folder) {
         if refused.len() == left.len() {
             (table, refused) = judge.fill(&single_node(&required), &left);
         }
-        assert!(
-            refused.len() < left.len(),
-            "the release refuses {refused:?}"
-        );
+        assert!(refused.len() < left.len(), "the release refuses {refused:?}");
         judge.write(folder, number, &table);
         left = refused;
     }
@@ -58,12 +55,7 @@ pub fn record(program: &Path, folder: &Folder) {
 fn single_node(required: &Table) -> Table {
     let mut table = required.clone();
     table["peers"].as_array_mut().expect("a list").truncate(1);
-    set(
-        &mut table,
-        "",
-        "public_url",
-        "https://tickets.example".into(),
-    );
+    set(&mut table, "", "public_url", "https://tickets.example".into());
     table
 }
 
@@ -76,10 +68,7 @@ fn parse_defaults(text: &str) -> (Table, Vec<Setting>) {
             Some(line) => (true, line),
             None => (false, line),
         };
-        if let Some(name) = line
-            .strip_prefix('[')
-            .and_then(|line| line.strip_suffix(']'))
-        {
+        if let Some(name) = line.strip_prefix('[').and_then(|line| line.strip_suffix(']')) {
             name.clone_into(&mut section);
             continue;
         }
@@ -154,10 +143,7 @@ impl Judge<'_> {
     fn write(&self, folder: &Folder, number: usize, table: &Table) {
         let printed = self.printed(table).expect("the release accepts the file");
         folder.write(&format!("settings/{number}.toml"), &table.to_string());
-        folder.write(
-            &format!("settings/{number}.printed.toml"),
-            &printed.to_string(),
-        );
+        folder.write(&format!("settings/{number}.printed.toml"), &printed.to_string());
     }
 
     /// Adds all settings that the release accepts together, and returns the others.
@@ -250,9 +236,7 @@ pub fn compare(folder: &Folder) -> Vec<String> {
                 let new = flat(&settings).find(|(new, _)| *new == path);
                 let new = new.map_or("nothing".to_owned(), |(_, value)| value.to_string());
                 if new != old.to_string() {
-                    changes.push(format!(
-                        "{path} of {number}.toml in the {place}: {old} -> {new}"
-                    ));
+                    changes.push(format!("{path} of {number}.toml in the {place}: {old} -> {new}"));
                 }
             }
         }
@@ -279,9 +263,7 @@ fn flat(table: &Table) -> impl Iterator<Item = (String, &Value)> {
     table.iter().flat_map(|(name, value)| match value {
         Value::Table(section) => {
             let inner = section.iter();
-            inner
-                .map(|(inner, value)| (path(name, inner), value))
-                .collect()
+            inner.map(|(inner, value)| (path(name, inner), value)).collect()
         }
         value => vec![(name.clone(), value)],
     })

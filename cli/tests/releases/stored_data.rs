@@ -158,18 +158,9 @@ impl<'a> Site<'a> {
     /// Runs `usher verify` on the directories of stopped nodes.
     async fn verify(&self, configs: &[Config]) {
         let provider = format!("--provider=http://{}", self.provider);
-        let dirs = configs
-            .iter()
-            .map(|it| it.data_dir.to_str().expect("UTF-8"));
+        let dirs = configs.iter().map(|it| it.data_dir.to_str().expect("UTF-8"));
         let provider = self.identity.has_all_payments.then_some(&*provider);
-        succeed(
-            &["verify"]
-                .into_iter()
-                .chain(dirs)
-                .chain(provider)
-                .collect::<Vec<_>>(),
-        )
-        .await;
+        succeed(&["verify"].into_iter().chain(dirs).chain(provider).collect::<Vec<_>>()).await;
     }
 
     /// Compares before and after `usher cluster upgrade --finish`, with which decisions of the present release begin, and through
@@ -178,17 +169,13 @@ impl<'a> Site<'a> {
         let (scope, now_ms) = (&self.recording.scope("data"), self.identity.recorded_at_ms);
         let (first, is_restored) = (&configs[0], configs[0].lineage.is_some());
         let nodes = join_all(configs.iter().map(|it| start(it.clone(), now_ms))).await;
-        let api =
-            |config: &Config| Api::new(config.http, config.admin, self.identity.tokens.clone());
+        let api = |config: &Config| Api::new(config.http, config.admin, self.identity.tokens.clone());
         for config in configs {
             api(config).await_ready().await;
         }
         let api = api(first);
         let shown = api.admin("GET", "/admin/version").await.body;
-        assert!(
-            shown["version"].as_u64() >= Some(PREVIOUS.into()),
-            "{shown}"
-        );
+        assert!(shown["version"].as_u64() >= Some(PREVIOUS.into()), "{shown}");
         // Some intended changes begin with the upgrade.
         let mut changes = compare_until(&api, recorded, |found| are_intended(scope, found)).await;
         if let Some(work) = &self.identity.open_work {
@@ -256,11 +243,7 @@ async fn compare_settled(api: &Api, recorded: &[Recorded], scope: &str) -> Vec<S
     compare_until(api, recorded, |found| unexpected(scope, found).is_empty()).await
 }
 
-async fn compare_until(
-    api: &Api,
-    recorded: &[Recorded],
-    is_settled: impl Fn(&[String]) -> bool,
-) -> Vec<String> {
+async fn compare_until(api: &Api, recorded: &[Recorded], is_settled: impl Fn(&[String]) -> bool) -> Vec<String> {
     let start = Instant::now();
     loop {
         let changes = answers::compare(api, recorded).await;

@@ -76,23 +76,11 @@ async fn old_data_waits_for_an_older_or_silent_member() {
     expect_waiting(new, "node 3 does not answer").await;
     let admin = format!("--admin={}", new[0].admin);
     let backup = site.dir.path().join("backup");
-    succeed(&[
-        "backup",
-        "create",
-        &admin,
-        "--to",
-        backup.to_str().expect("UTF-8"),
-    ])
-    .await;
+    succeed(&["backup", "create", &admin, "--to", backup.to_str().expect("UTF-8")]).await;
     let (code, reason) = usher(&["key", "create", &admin, "--name=key", "--role=read-only"]).await;
     assert!(code == 1 && reason.contains("node 3 does not answer"));
     assert_eq!(usher(&["cluster", "status", &admin]).await.0, 1);
-    assert_eq!(
-        metrics(new[0].admin)
-            .await
-            .sum("usher_upgrade_waiting", &[]),
-        1.0
-    );
+    assert_eq!(metrics(new[0].admin).await.sum("usher_upgrade_waiting", &[]), 1.0);
     assert_eq!(version().await, Value::from(5));
     assert_eq!(provider_books(), books, "the open payments wait");
 

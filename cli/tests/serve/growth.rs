@@ -48,10 +48,7 @@ impl Machines {
         fs::create_dir(dir.join("cluster")).expect("a folder");
         let created = Command::new("mkfifo").arg(dir.join("pipe")).status();
         assert!(created.expect("mkfifo starts").success());
-        let pipe = File::options()
-            .read(true)
-            .write(true)
-            .open(dir.join("pipe"));
+        let pipe = File::options().read(true).write(true).open(dir.join("pipe"));
         let machines = Self {
             dir: dir.to_owned(),
             ports: [(); 3].map(|()| free_address().port()),
@@ -59,9 +56,7 @@ impl Machines {
             proxy: JoinSet::new(),
         };
         let deploy = &between("create-a-cluster.md", "cat > deploy", "chmod +x deploy")[0];
-        machines.run(&format!(
-            "touch usher.deb\ncat > deploy{deploy}chmod +x deploy"
-        ));
+        machines.run(&format!("touch usher.deb\ncat > deploy{deploy}chmod +x deploy"));
         machines
     }
 
@@ -83,9 +78,7 @@ impl Machines {
             let log = fs::read_to_string(self.dir.join(host).join("log")).expect("a log");
             assert!(!log.contains("is closed"), "the restored shop was resumed");
         }
-        let listener = TcpListener::bind(shop)
-            .await
-            .expect("the port is free again");
+        let listener = TcpListener::bind(shop).await.expect("the port is free again");
         self.proxy.spawn(forward(listener, self.ports[0]));
         output
     }
@@ -124,19 +117,14 @@ impl Machines {
             text = text.replace(&format!("n{node}.example"), &format!("127.0.0.1{node}"));
         }
         let ports = [":8080", ":8090", ":8091"].into_iter().zip(self.ports);
-        ports.fold(text, |text, (old, new)| {
-            text.replace(old, &format!(":{new}"))
-        })
+        ports.fold(text, |text, (old, new)| text.replace(old, &format!(":{new}")))
     }
 
     /// Runs commands in the cluster folder until one fails.
     fn run(&self, commands: &str) -> String {
         let programs = Path::new(USHER).parent().expect("a directory").display();
         let path = std::env::var("PATH").unwrap_or_default();
-        let path = format!(
-            "{}/tests/serve:{programs}:{path}",
-            env!("CARGO_MANIFEST_DIR")
-        );
+        let path = format!("{}/tests/serve:{programs}:{path}", env!("CARGO_MANIFEST_DIR"));
         let script = format!("exec 2>&1\n{}", self.with_addresses(commands));
         let output = Command::new("timeout")
             .args(["600", "bash", "-ex", "-o", "pipefail", "-c", &script])
@@ -169,9 +157,7 @@ async fn forward(listener: TcpListener, port: u16) {
         connections.spawn(async move {
             for host in HOSTS {
                 if let Ok(mut node) = TcpStream::connect((host, port)).await {
-                    return tokio::io::copy_bidirectional(&mut client, &mut node)
-                        .await
-                        .ok();
+                    return tokio::io::copy_bidirectional(&mut client, &mut node).await.ok();
                 }
             }
             None

@@ -92,9 +92,7 @@ async fn a_shop_is_opened_restored_and_grown_to_three_nodes() {
         }
     });
     let house_url = story.add_domain();
-    let digits = secret
-        .lines()
-        .find(|line| line.len() == 64 && !line.starts_with('#'));
+    let digits = secret.lines().find(|line| line.len() == 64 && !line.starts_with('#'));
     for hidden in [digits.expect("a secret"), SECRET_KEY] {
         assert!(!serving.output().contains(hidden), "the log has a secret");
     }
@@ -117,9 +115,7 @@ async fn a_shop_is_opened_restored_and_grown_to_three_nodes() {
     assert!(hosts[1].validity.is_none(), "a house's domain waits");
     story.step(&json!({ "step": "restored", "link": link, "order": order }));
     assert!(!serving.output().contains("took and verified a backup"));
-    story
-        .shop
-        .succeed(&format!("backup reconcile --admin {admin} --apply"));
+    story.shop.succeed(&format!("backup reconcile --admin {admin} --apply"));
     serving.await_output("The shop is open");
     story.await_shop(&house_url);
     story.check(&order);
@@ -148,10 +144,7 @@ impl Story {
             format!("--redirect-listen={}", self.outside.challenges),
             format!("--admin={}", self.admin),
             format!("--peer={}", free_address()),
-            format!(
-                "--acme-directory=https://localhost:{}/dir",
-                self.outside.acme.port()
-            ),
+            format!("--acme-directory=https://localhost:{}/dir", self.outside.acme.port()),
             format!("--acme-ca={}", dir.join("ca.pem").display()),
             format!("--stripe-api={}", self.outside.stripe.url()),
         ];
@@ -159,11 +152,7 @@ impl Story {
         let mut serving = self.shop.serve(&flags, &[]);
         let link = serving.await_output(&format!("{}/setup?", self.shop.url()));
         let closed = self.outside.visit(&self.shop.url());
-        assert!(
-            closed
-                .expect_err("nothing is sold yet")
-                .contains("error: 503")
-        );
+        assert!(closed.expect_err("nothing is sold yet").contains("error: 503"));
         self.step(&json!({ "step": "begin", "link": link }));
         drop(serving);
 
@@ -176,10 +165,7 @@ impl Story {
         }));
         let used = self.outside.visit(&link);
         assert!(used.expect_err("the link is void").contains("error: 410"));
-        (
-            serving,
-            finished["secret"].as_str().expect("a secret").to_owned(),
-        )
+        (serving, finished["secret"].as_str().expect("a secret").to_owned())
     }
 
     /// Buys a ticket, and returns the address of the order's page.
@@ -204,9 +190,7 @@ impl Story {
 
     /// Gives the admin's house a domain in the settings, and returns its address.
     fn add_domain(&self) -> String {
-        let houses = self
-            .shop
-            .succeed(&format!("house list --admin {}", self.admin));
+        let houses = self.shop.succeed(&format!("house list --admin {}", self.admin));
         let mut words = houses.split_whitespace();
         let house = words.find(|word| word.parse::<uuid::Uuid>().is_ok());
         let url = format!("https://house.test:{}", self.https.port());
@@ -214,11 +198,7 @@ impl Story {
             "domains = [{{ house = '{}', url = '{url}' }}]\n",
             house.expect("a house")
         );
-        fs::write(
-            self.shop.dir.join("node.toml"),
-            domains + &self.shop.settings(),
-        )
-        .expect("a file");
+        fs::write(self.shop.dir.join("node.toml"), domains + &self.shop.settings()).expect("a file");
         url
     }
 
@@ -237,16 +217,10 @@ impl Story {
         fs::remove_dir_all(old).expect("a directory");
         fs::write(beside.join("secret.txt"), secret).expect("a file");
         fs::write(beside.join("other.txt"), "7".repeat(64)).expect("a file");
-        let restore = format!(
-            "serve {} --restore saved --secret-file secret.txt",
-            shop.domain
-        );
+        let restore = format!("serve {} --restore saved --secret-file secret.txt", shop.domain);
         let refuse = |line: &str, cause: &str| {
             let (code, text) = shop.run(line);
-            assert!(
-                code == 2 && text.contains(cause),
-                "{cause}: exit code {code}"
-            );
+            assert!(code == 2 && text.contains(cause), "{cause}: exit code {code}");
         };
         for (right, wrong, cause) in [
             ("secret.txt", "other.txt", "a shop with another secret"),
@@ -260,18 +234,12 @@ impl Story {
         fs::create_dir_all(dir.join("data/restoring")).expect("a folder");
         fs::write(dir.join("restore.toml"), "").expect("a file");
         refuse(
-            &format!(
-                "serve {} --behind-proxy --listen {}",
-                shop.domain, self.https
-            ),
+            &format!("serve {} --behind-proxy --listen {}", shop.domain, self.https),
             "was interrupted",
         );
 
         let printed = shop.succeed(&restore);
-        assert!(
-            printed.contains("staff \"admin@tickets.test"),
-            "who has access"
-        );
+        assert!(printed.contains("staff \"admin@tickets.test"), "who has access");
         let note = fs::read_to_string(dir.join("data/payment-accounts"));
         assert_eq!(note.expect("a note"), "default stripe acct_standin");
         let settings = shop.settings();
@@ -288,9 +256,7 @@ impl Story {
         let verified = self.shop.succeed(&format!("verify {}", self.admin));
         assert!(verified.contains("1 orders are paid"));
         // It finds the shop and its certificate without options.
-        let (_, refusal) = self
-            .shop
-            .run_without_variables("rehearse nothing --people 1");
+        let (_, refusal) = self.shop.run_without_variables("rehearse nothing --people 1");
         assert!(refusal.contains("has no event or tour"), "{refusal}");
         self.shop
             .succeed("backup list usher-shop/backups --key-file usher-shop/secrets/backup.key");

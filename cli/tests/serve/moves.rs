@@ -29,14 +29,9 @@ pub fn restore_copy_and_move(shop: &Shop, secret: &str) {
 
     fs::write(parent.join("secret.txt"), secret).expect("a file");
     let restored = beside("a \"trial\"");
-    let (code, _) =
-        restored.run("serve tickets.test --dir \"$1\" --restore nowhere --secret-file secret.txt");
-    assert!(
-        code != 0 && !restored.dir.exists(),
-        "a refusal leaves nothing"
-    );
-    let message = restored
-        .succeed("serve tickets.test --dir \"$1\" --restore it*/backups --secret-file secret.txt");
+    let (code, _) = restored.run("serve tickets.test --dir \"$1\" --restore nowhere --secret-file secret.txt");
+    assert!(code != 0 && !restored.dir.exists(), "a refusal leaves nothing");
+    let message = restored.succeed("serve tickets.test --dir \"$1\" --restore it*/backups --secret-file secret.txt");
     let (before_refunds, _) = message.split_once("reconcile --config").expect("steps");
     assert!(before_refunds.contains("RESTORED STATE: 2"), "{message}");
     assert_uses_own_files(&restored);
@@ -67,15 +62,9 @@ pub fn restore_copy_and_move(shop: &Shop, secret: &str) {
         let (_, remedy) = refusal.split_once("run: usher ").expect("a remedy");
         shop.succeed(remedy.trim());
         assert_uses_own_files(shop);
-        assert!(
-            shop.settings()
-                .starts_with(&format!("{elsewhere}# Edited."))
-        );
+        assert!(shop.settings().starts_with(&format!("{elsewhere}# Edited.")));
     };
-    let copied = Command::new("cp")
-        .arg("-a")
-        .args([&root, &copy.dir])
-        .status();
+    let copied = Command::new("cp").arg("-a").args([&root, &copy.dir]).status();
     assert!(copied.expect("cp starts").success());
     adopt(&copy);
     assert_eq!(shop.settings(), original);
@@ -86,9 +75,7 @@ pub fn restore_copy_and_move(shop: &Shop, secret: &str) {
     assert!(!moved.run("doctor --dir \"$1\"").1.contains(unsaved));
     let key = |folder| moved.dir.join(folder).join("backup.key");
     fs::rename(key("secrets"), key("tls")).expect("it is moved");
-    let settings = moved
-        .settings()
-        .replace("secrets/backup.key", "tls/backup.key");
+    let settings = moved.settings().replace("secrets/backup.key", "tls/backup.key");
     fs::write(moved.dir.join("node.toml"), settings).expect("a file");
     assert!(moved.run("doctor --dir \"$1\"").1.contains(unsaved));
     let mut serving = moved.serve(&[], &[]);

@@ -56,10 +56,7 @@ impl Outside {
         let dns_server = spawn(
             Command::new(dns_server)
                 .args(["-defaultIPv6=", "-http01=", "-https01=", "-tlsalpn01="])
-                .args([
-                    format!("-dns01={dns}"),
-                    format!("-management={dns_management}"),
-                ]),
+                .args([format!("-dns01={dns}"), format!("-management={dns_management}")]),
         );
         let pebble = spawn(
             Command::new(pebble)
@@ -115,15 +112,7 @@ impl Outside {
 /// Every host is this machine. Returns the body, followed by the certificates.
 fn curl(authority: &Path, url: &str) -> Result<String, String> {
     let mut curl = Command::new("curl");
-    curl.args([
-        "-fsS",
-        "-m",
-        "30",
-        "--noproxy",
-        "*",
-        "--connect-to",
-        "::127.0.0.1:",
-    ]);
+    curl.args(["-fsS", "-m", "30", "--noproxy", "*", "--connect-to", "::127.0.0.1:"]);
     if !url.contains("/roots/") {
         curl.args(["--write-out", "%{certs}"]);
     }
@@ -132,9 +121,6 @@ fn curl(authority: &Path, url: &str) -> Result<String, String> {
     if output.status.success() {
         Ok(String::from_utf8_lossy(&output.stdout).into_owned())
     } else {
-        Err(format!(
-            "{url}: {}",
-            String::from_utf8_lossy(&output.stderr)
-        ))
+        Err(format!("{url}: {}", String::from_utf8_lossy(&output.stderr)))
     }
 }

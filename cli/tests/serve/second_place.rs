@@ -75,10 +75,7 @@ fn a_shop_is_restored_from_the_place_that_its_admin_has_chosen_last() {
             (directory(&shop.dir.join("more")), "would be lost with it."),
             (directory(&foreign), "has other files"),
             (directory(&parent.join("secret.txt/a")), "could not write"),
-            (
-                "kind=bucket&bucket=a&secret_key=hidden".to_owned(),
-                "Fill in",
-            ),
+            ("kind=bucket&bucket=a&secret_key=hidden".to_owned(), "Fill in"),
         ] {
             let page = post(path, headers, &form);
             assert!(status(&page) == "422" && page.contains(reason), "{page}");

@@ -33,10 +33,7 @@ impl Shop {
         let log = File::create(&output).expect("a file");
         let mut usher = Command::new(USHER);
         usher.args(["serve", &self.domain, "--dir"]).arg(&self.dir);
-        usher
-            .args(flags)
-            .envs([NO_DNS])
-            .envs(variables.iter().copied());
+        usher.args(flags).envs([NO_DNS]).envs(variables.iter().copied());
         // With it, the command would take its output for systemd's log.
         usher.env_remove("JOURNAL_STREAM").stdin(Stdio::null());
         usher.stdout(log.try_clone().expect("a file")).stderr(log);
@@ -46,10 +43,7 @@ impl Shop {
 
     /// Runs `usher` with the arguments in `line`, beside the directory. Returns its exit code and all output.
     pub fn run(&self, line: &str) -> (i32, String) {
-        self.run_after(
-            "[ ! -e \"$1/operator.env\" ] || . \"$1/operator.env\"",
-            line,
-        )
+        self.run_after("[ ! -e \"$1/operator.env\" ] || . \"$1/operator.env\"", line)
     }
 
     /// As [`Self::run`], in a shell that has not read `operator.env`.
@@ -60,13 +54,8 @@ impl Shop {
     fn run_after(&self, first: &str, line: &str) -> (i32, String) {
         let script = format!("{first}; \"$0\" {line} 2>&1");
         let mut shell = Command::new("sh");
-        shell
-            .args(["-c", &script, USHER])
-            .arg(&self.dir)
-            .envs([NO_DNS]);
-        let output = shell
-            .current_dir(self.dir.parent().expect("a parent"))
-            .output();
+        shell.args(["-c", &script, USHER]).arg(&self.dir).envs([NO_DNS]);
+        let output = shell.current_dir(self.dir.parent().expect("a parent")).output();
         let output = output.expect("there is a shell");
         let text = String::from_utf8_lossy(&output.stdout).into_owned();
         eprintln!("$ usher {line}\n{text}");
@@ -93,9 +82,7 @@ impl Serving {
     pub fn await_output(&mut self, text: &str) -> String {
         wait_for(|| {
             let output = self.output();
-            let line = output
-                .find(text)
-                .and_then(|at| output[at..].split_once('\n'));
+            let line = output.find(text).and_then(|at| output[at..].split_once('\n'));
             let has_ended = self.process.0.try_wait().expect("a child").is_some();
             assert!(line.is_some() || !has_ended, "usher serve has ended");
             line.map(|(line, _)| line.to_owned())

@@ -66,9 +66,7 @@ fn refuse_passwords() -> u16 {
             let reply = match line?.split(' ').next() {
                 Some("EHLO") => "250-ready\r\n250 AUTH PLAIN\r\n",
                 Some("QUIT") => "221 bye\r\n",
-                _ => {
-                    "535 5.7.139 Authentication unsuccessful, basic authentication is disabled.\r\n"
-                }
+                _ => "535 5.7.139 Authentication unsuccessful, basic authentication is disabled.\r\n",
             };
             stream.write_all(reply.as_bytes())?;
         }
@@ -144,12 +142,7 @@ fn a_shop_behind_a_proxy_is_corrected_opened_and_never_started_empty() {
         free_address(),
         free_address()
     );
-    assert_refused(
-        &shop,
-        &format!("tickets.test {acme}"),
-        2,
-        "add --not-behind-proxy",
-    );
+    assert_refused(&shop, &format!("tickets.test {acme}"), 2, "add --not-behind-proxy");
     let mut serving = shop.serve(&[], &[]);
     let first_link = serving.await_output("/setup?token=");
     let printed = shop.succeed("setup-link --dir \"$1\"");
@@ -241,10 +234,7 @@ fn a_shop_behind_a_proxy_is_corrected_opened_and_never_started_empty() {
             .ok_or("the house is missing".to_owned())
     });
     assert_eq!(shop.settings(), edited);
-    assert_eq!(
-        fs::read_to_string(variables).expect("a file"),
-        own_variables
-    );
+    assert_eq!(fs::read_to_string(variables).expect("a file"), own_variables);
     serving.await_output("saved an encrypted copy of the settings");
     serving.await_output("took and verified a backup");
 
@@ -277,10 +267,7 @@ fn another_browser_gets_a_new_secret_and_none_of_an_interrupted_openings_data() 
     // Returns the browser's new headers, and the answer to "Begin".
     let begin = |browser: &str| {
         let printed = shop.succeed("setup-link --dir \"$1\"");
-        let form = format!(
-            "token={}",
-            printed.split_once("?token=").expect("a link").1.trim()
-        );
+        let form = format!("token={}", printed.split_once("?token=").expect("a link").1.trim());
         let browser = with_cookies(&get(&format!("/setup?{form}"), browser));
         let begun = send(http, "POST /setup", &browser, &form);
         (browser, begun)
@@ -290,10 +277,7 @@ fn another_browser_gets_a_new_secret_and_none_of_an_interrupted_openings_data() 
         assert_eq!(status(&file), "200");
         file.lines().last().expect("a secret").to_owned()
     };
-    let (answers, draft) = (
-        shop.dir.join("setup/answers.json"),
-        shop.dir.join("setup/draft.json"),
-    );
+    let (answers, draft) = (shop.dir.join("setup/answers.json"), shop.dir.join("setup/draft.json"));
     let answer = |email: &str| {
         let all = json!({
             "shop_name": "Barn", "admin_email": email, "has_confirmed_email": true,

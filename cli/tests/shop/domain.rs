@@ -22,22 +22,17 @@ use crate::support::{USHER, browser};
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn people_buy_at_the_domain_of_a_house_behind_nginx_and_a_front() {
     let programs = || debian("nginx", "nginx").zip(debian("pdftotext", "poppler-utils"));
-    let programs = tokio::task::spawn_blocking(programs)
-        .await
-        .expect("no panic");
-    let Some(((packages, chromium), (nginx, pdftotext))) = browser(PACKAGES).await.zip(programs)
-    else {
+    let programs = tokio::task::spawn_blocking(programs).await.expect("no panic");
+    let Some(((packages, chromium), (nginx, pdftotext))) = browser(PACKAGES).await.zip(programs) else {
         return;
     };
     let dir = tempfile::tempdir().expect("a directory");
     let address = free_address().expect("a free port");
     // Browsers treat these names as secure, as they do with https.
-    let [operator, domain] =
-        ["megatix", "harbour"].map(|name| format!("http://{name}.localhost:{}", address.port()));
+    let [operator, domain] = ["megatix", "harbour"].map(|name| format!("http://{name}.localhost:{}", address.port()));
     let house = text::id(person_id(OWN_ISSUER, "olga").0);
 
-    let mut cluster =
-        Cluster::prepare(&Plan::new(1, 1, dir.path()), USHER.into()).expect("a cluster");
+    let mut cluster = Cluster::prepare(&Plan::new(1, 1, dir.path()), USHER.into()).expect("a cluster");
     cluster.write_configs().expect("files");
     let file = dir.path().join("node-1.toml");
     let mut settings: Table = std::fs::read_to_string(&file)
@@ -74,8 +69,5 @@ async fn people_buy_at_the_domain_of_a_house_behind_nginx_and_a_front() {
 fn run_script(folder: &Path, config: &str) -> bool {
     let mut node = Command::new("node");
     node.arg(folder.join("main.mjs")).args([config, "domain"]);
-    node.stdin(Stdio::null())
-        .status()
-        .expect("node starts")
-        .success()
+    node.stdin(Stdio::null()).status().expect("node starts").success()
 }

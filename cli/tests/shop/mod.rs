@@ -99,10 +99,7 @@ async fn event_with_changing_codes(cluster: &Cluster) -> String {
 /// An event in an invented hall, with one price for each category.
 async fn event_in_hall(cluster: &Cluster, name: &str, hall: Example) -> String {
     let chart = hall.chart();
-    let prices = chart
-        .categories
-        .iter()
-        .zip([6_800, 5_400, 4_200, 2_900, 1_850]);
+    let prices = chart.categories.iter().zip([6_800, 5_400, 4_200, 2_900, 1_850]);
     let prices: serde_json::Map<String, Value> = prices
         .map(|(category, price)| (category.key.clone(), json!(price)))
         .collect();
@@ -242,8 +239,7 @@ async fn run(file: &str, events: &[&str], screenshots: Option<PathBuf>) {
     }
     copy_scripts(&folder);
     let mut node = Command::new("node");
-    node.arg(folder.join("main.mjs"))
-        .args([&config.to_string(), file]);
+    node.arg(folder.join("main.mjs")).args([&config.to_string(), file]);
     let mut node = node
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
@@ -265,16 +261,7 @@ async fn run(file: &str, events: &[&str], screenshots: Option<PathBuf>) {
             cluster.kill_node(node as usize);
         } else if let Some(email) = request["make_organizer"].as_str() {
             let admin = cluster.admin_addresses()[0].to_string();
-            succeed(&[
-                "staff",
-                "add",
-                email,
-                "--role",
-                "organizer",
-                "--admin",
-                &admin,
-            ])
-            .await;
+            succeed(&["staff", "add", email, "--role", "organizer", "--admin", &admin]).await;
         } else {
             let order = request["kill_leader_of"].as_str().and_then(parse_order);
             let order = order.expect("the only other request");

@@ -43,9 +43,7 @@ pub async fn mail_server(address: SocketAddr, dir: &Path) -> Option<Process> {
         .await
         .expect("nothing is missing")?;
     let mut command = Command::new(program);
-    command
-        .args(["-n", "-c", "aiosmtpd.handlers.Mailbox"])
-        .arg(dir);
+    command.args(["-n", "-c", "aiosmtpd.handlers.Mailbox"]).arg(dir);
     command.args(["-l", &address.to_string()]);
     let process = Process(command.spawn().expect("it starts"));
     await_port(address).await;
@@ -65,9 +63,7 @@ pub fn write_certificate(dir: &Path) {
     let key = rcgen::KeyPair::generate().expect("a key");
     let mut params = rcgen::CertificateParams::new(Vec::new()).expect("no names");
     let name = rcgen::DnType::CommonName;
-    params
-        .distinguished_name
-        .push(name, "Authority of this test");
+    params.distinguished_name.push(name, "Authority of this test");
     params.is_ca = rcgen::IsCa::Ca(rcgen::BasicConstraints::Unconstrained);
     let authority = params.self_signed(&key).expect("an authority");
     let issuer = rcgen::Issuer::new(params, key);
@@ -87,9 +83,7 @@ pub fn write_certificate(dir: &Path) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn people_sign_in_by_mail_or_at_an_identity_provider_and_buy_over_https() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (Some((packages, chromium)), mail) =
-        (browser(PACKAGES).await, free_address().expect("a port"))
-    else {
+    let (Some((packages, chromium)), mail) = (browser(PACKAGES).await, free_address().expect("a port")) else {
         return;
     };
     let mails = dir.path().join("mails");
@@ -122,16 +116,12 @@ async fn people_sign_in_by_mail_or_at_an_identity_provider_and_buy_over_https() 
         "mail.from=Old Theatre <tickets@example.org>".to_owned(),
         oidc,
     ];
-    let settings: Vec<String> = settings
-        .into_iter()
-        .flat_map(|one| ["--set".to_owned(), one])
-        .collect();
+    let settings: Vec<String> = settings.into_iter().flat_map(|one| ["--set".to_owned(), one]).collect();
 
     // The event is created over plain HTTP, before the node gets its certificate.
     cluster.start_node_with(0, &[]).expect("a node");
     cluster.initialize().await.expect("the node is ready");
-    let sections =
-        json!([{"name": "Stalls", "rows": 10, "seats_per_row": 20, "price": 6_800, "tier": 0}]);
+    let sections = json!([{"name": "Stalls", "rows": 10, "seats_per_row": 20, "price": 6_800, "tier": 0}]);
     let event = event_on_sale(
         "The Night Ferry",
         "Old Theatre",
@@ -142,10 +132,7 @@ async fn people_sign_in_by_mail_or_at_an_identity_provider_and_buy_over_https() 
         },
         sections,
     );
-    let event = create(&cluster.http_addresses(), &event)
-        .await
-        .expect("an event")
-        .id;
+    let event = create(&cluster.http_addresses(), &event).await.expect("an event").id;
     cluster.kill_node(0);
     cluster.start_node_with(0, &settings).expect("a node");
     let admin = cluster.nodes[0].admin;
@@ -158,9 +145,7 @@ async fn people_sign_in_by_mail_or_at_an_identity_provider_and_buy_over_https() 
     let scripts = packages.join("sign-in");
     std::fs::create_dir_all(&scripts).expect("the build directory can be written");
     for script in ["provider.mjs", "apple.mjs", "people.mjs"] {
-        let source = Path::new(env!("CARGO_MANIFEST_DIR"))
-            .join("tests/sign_in")
-            .join(script);
+        let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/sign_in").join(script);
         std::fs::copy(source, scripts.join(script)).expect("the script exists");
     }
     let node = |script: &str, config: Value| {
@@ -181,10 +166,7 @@ async fn people_sign_in_by_mail_or_at_an_identity_provider_and_buy_over_https() 
     // It stays open: the provider writes warnings to it.
     let mut output = BufReader::new(process.stdout.take().expect("a pipe")).lines();
     let _provider = Process(process);
-    let ready = output
-        .by_ref()
-        .map_while(Result::ok)
-        .any(|line| line == "ready");
+    let ready = output.by_ref().map_while(Result::ok).any(|line| line == "ready");
     assert!(ready, "the identity provider has ended");
     let config = json!({
         "shop": shop, "event": event, "mails": mails, "chromium": chromium,
@@ -199,17 +181,11 @@ async fn people_sign_in_by_mail_or_at_an_identity_provider_and_buy_over_https() 
 
 /// The addresses to which mails were sent, with the codes in them.
 fn delivered(mails: &Path) -> HashMap<String, String> {
-    let files = std::fs::read_dir(mails.join("new"))
-        .into_iter()
-        .flatten()
-        .flatten();
+    let files = std::fs::read_dir(mails.join("new")).into_iter().flatten().flatten();
     let read = files.filter_map(|file| {
         let text = std::fs::read_to_string(file.path()).ok()?;
         let field = |name: &str| text.lines().find_map(|line| line.strip_prefix(name));
-        Some((
-            field("To: ")?.to_owned(),
-            field("Subject: ")?[..6].to_owned(),
-        ))
+        Some((field("To: ")?.to_owned(), field("Subject: ")?[..6].to_owned()))
     });
     read.collect()
 }
@@ -231,10 +207,7 @@ async fn every_code_arrives_although_the_node_that_sends_the_mails_is_killed() {
         format!("mail.smtp=smtp://{mail}"),
         "mail.from=tickets@example.org".to_owned(),
     ];
-    let settings: Vec<String> = settings
-        .into_iter()
-        .flat_map(|one| ["--set".to_owned(), one])
-        .collect();
+    let settings: Vec<String> = settings.into_iter().flat_map(|one| ["--set".to_owned(), one]).collect();
     for index in 0..3 {
         cluster.start_node_with(index, &settings).expect("a node");
     }
@@ -261,20 +234,13 @@ async fn every_code_arrives_although_the_node_that_sends_the_mails_is_killed() {
         .collect();
     let start = Instant::now();
     let post = async |path: &str, key: usize, body: Value| {
-        let (headers, body) = (
-            format!("Idempotency-Key: person-{key}\r\n"),
-            body.to_string(),
-        );
+        let (headers, body) = (format!("Idempotency-Key: person-{key}\r\n"), body.to_string());
         for attempt in key.. {
             let request = Request::post(path, body.as_bytes()).with_headers(&headers);
             let answer = pools[attempt % pools.len()].call(&request, TIMEOUT).await;
             match answer {
                 Ok(answer) if answer.status < 300 => return answer.json::<Value>().expect("JSON"),
-                Ok(answer) => assert!(
-                    answer.status >= 500,
-                    "{}",
-                    String::from_utf8_lossy(&answer.body)
-                ),
+                Ok(answer) => assert!(answer.status >= 500, "{}", String::from_utf8_lossy(&answer.body)),
                 Err(error) => eprintln!("{error}"),
             }
             assert!(start.elapsed() < 10 * TIMEOUT, "{path} is not answered");
@@ -285,11 +251,7 @@ async fn every_code_arrives_although_the_node_that_sends_the_mails_is_killed() {
     let address = |number: usize| format!("person{number}@example.org");
     let mut requested = futures::stream::iter(0..people)
         .map(|number| {
-            let request = post(
-                "/api/v1/signin/codes",
-                number,
-                json!({"email": address(number)}),
-            );
+            let request = post("/api/v1/signin/codes", number, json!({"email": address(number)}));
             async move { (number, request.await) }
         })
         .buffer_unordered(64);

@@ -9,9 +9,7 @@ use serde_json::json;
 use server::config::Config;
 use test_stripe::{Call, Server, WebhookEndpoint};
 
-use super::{
-    GOOD, PUBLISHABLE_KEY, Reserved, SECRET_KEY, card, payments, start_stripe, stripe_configs,
-};
+use super::{GOOD, PUBLISHABLE_KEY, Reserved, SECRET_KEY, card, payments, start_stripe, stripe_configs};
 use crate::support;
 use crate::support::in_process::{TestCluster, open_event};
 
@@ -26,10 +24,7 @@ async fn an_order_cannot_be_paid_without_a_provider_and_is_paid_after_a_restart_
     let event = open_event(&cluster).await;
     let mut ann = Reserved::by(&cluster, "ann", &event.id).await;
     let (status, answer) = ann.pay("pm_ok").await;
-    assert_eq!(
-        (status, &answer["error"]),
-        (422, &json!("AMOUNT_NOT_PAYABLE"))
-    );
+    assert_eq!((status, &answer["error"]), (422, &json!("AMOUNT_NOT_PAYABLE")));
     let admin = cluster.admin_names()[0].clone();
     support::succeed(&["payments", "reconcile", "--admin", &admin]).await;
     cluster.stop().await;
@@ -51,13 +46,7 @@ async fn an_order_cannot_be_paid_without_a_provider_and_is_paid_after_a_restart_
 /// Whether `usher payments connect` succeeds with this input, and what it prints.
 async fn connect(dir: &Path, stripe: &Server, flags: &[&str], input: String) -> (bool, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_usher"));
-    command.args([
-        "payments",
-        "connect",
-        "--stripe-api",
-        &stripe.url(),
-        "--dir",
-    ]);
+    command.args(["payments", "connect", "--stripe-api", &stripe.url(), "--dir"]);
     command.arg(dir).args(flags).stdin(Stdio::piped());
     command.stdout(Stdio::piped()).stderr(Stdio::piped());
     let run = tokio::task::spawn_blocking(move || {
@@ -70,16 +59,12 @@ async fn connect(dir: &Path, stripe: &Server, flags: &[&str], input: String) -> 
     let output = run.await.expect("no panic").expect("the program runs");
     let text = [output.stdout, output.stderr].concat();
     let text = String::from_utf8_lossy(&text).into_owned();
-    assert!(
-        !text.contains(SECRET_KEY) && !text.contains("whsec_"),
-        "{text}"
-    );
+    assert!(!text.contains(SECRET_KEY) && !text.contains("whsec_"), "{text}");
     (output.status.success(), text)
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn wrong_keys_change_nothing_and_connecting_twice_leaves_one_webhook_and_the_operators_edits()
-{
+async fn wrong_keys_change_nothing_and_connecting_twice_leaves_one_webhook_and_the_operators_edits() {
     let stripe = start_stripe(&Arc::default()).await;
     let dir = tempfile::tempdir().expect("a directory");
     let settings = dir.path().join("node.toml");
@@ -113,9 +98,7 @@ async fn wrong_keys_change_nothing_and_connecting_twice_leaves_one_webhook_and_t
     let input = format!("{PUBLISHABLE_KEY}\n{SECRET_KEY}\n");
     let url = "https://tickets.example/webhooks/payments/stripe";
     let mut unnamed = WebhookEndpoint::new(url, "whsec_1");
-    unnamed
-        .metadata
-        .insert("usher_webhook".to_owned(), json!("payments"));
+    unnamed.metadata.insert("usher_webhook".to_owned(), json!("payments"));
     stripe.account().webhook_endpoints.push(unnamed.clone());
     let (has_worked, text) = connect(dir.path(), &stripe, &[], input.clone()).await;
     assert!(!has_worked && text.contains("--replace-webhook"), "{text}");
@@ -143,10 +126,7 @@ async fn wrong_keys_change_nothing_and_connecting_twice_leaves_one_webhook_and_t
     let found: Vec<_> = endpoints.iter().map(|it| (&*it.url, &*it.secret)).collect();
     assert_eq!(found, [(url, secret.trim())]);
     assert_eq!(config.payments.webhook_id.as_ref(), Some(&endpoints[0].id));
-    assert_eq!(
-        config.payments.methods.expect("they are set"),
-        ["card", "ideal"]
-    );
+    assert_eq!(config.payments.methods.expect("they are set"), ["card", "ideal"]);
     // With methods that redirect, the payment below would need a `return_url`.
     stripe.account().methods = vec!["card".to_owned()];
 
@@ -170,24 +150,15 @@ async fn wrong_keys_change_nothing_and_connecting_twice_leaves_one_webhook_and_t
     std::fs::write(&settings, &before).expect("it can be written");
 
     // Without both ids, only a payment shows that the account is the same.
-    let rights = [
-        "payment_intent_write",
-        "charge_write",
-        "webhook_write",
-        "dispute_read",
-    ];
+    let rights = ["payment_intent_write", "charge_write", "webhook_write", "dispute_read"];
     stripe.account().add_restricted_key("rk_test_1", &rights);
     let restricted = format!("{PUBLISHABLE_KEY}\nrk_test_1\n");
-    for (noted, keys) in [
-        ("default stripe", &input),
-        ("default stripe acct_standin", &restricted),
-    ] {
+    for (noted, keys) in [("default stripe", &input), ("default stripe acct_standin", &restricted)] {
         std::fs::write(&note, noted).expect("it can be written");
         let (has_worked, text) = connect(dir.path(), &stripe, &[], keys.clone()).await;
         assert!(!has_worked && text.contains("Accounts (read)"), "{text}");
     }
-    let headers =
-        format!("Authorization: Bearer {SECRET_KEY}\r\nStripe-Version: 2026-09-30.endive\r\n");
+    let headers = format!("Authorization: Bearer {SECRET_KEY}\r\nStripe-Version: 2026-09-30.endive\r\n");
     let form = "amount=500&currency=eur&confirm=true&payment_method=pm_card_visa&metadata[usher_order]=1&metadata[usher_key]=1";
     let call = Call::new("POST", "/v1/payment_intents", &headers, form);
     assert_eq!(stripe.account().answer(&call).status, 200);
@@ -203,8 +174,7 @@ async fn wrong_keys_change_nothing_and_connecting_twice_leaves_one_webhook_and_t
     assert_eq!(read(&settings), before);
     assert_eq!(stripe.account().webhook_endpoints, endpoints);
     for _ in 0..2 {
-        let (has_worked, text) =
-            connect(dir.path(), &stripe, &["--replace-account"], input.clone()).await;
+        let (has_worked, text) = connect(dir.path(), &stripe, &["--replace-account"], input.clone()).await;
         assert!(has_worked, "{text}");
     }
     let config: Config = toml::from_str(&read(&settings)).expect("valid settings");

@@ -159,10 +159,7 @@ async fn buyers_pay_with_stripe_and_all_books_agree() {
     let dir = tempfile::tempdir().expect("a directory");
     let configs = stripe_configs(dir.path(), 3, &stripe);
     let cluster = TestCluster::start_new_ahead(configs, ahead_ms.clone()).await;
-    let webhooks = format!(
-        "http://{}/webhooks/payments/stripe",
-        cluster.http_addresses()[1]
-    );
+    let webhooks = format!("http://{}/webhooks/payments/stripe", cluster.http_addresses()[1]);
     let endpoint = WebhookEndpoint::new(webhooks, WEBHOOK_SECRET);
     stripe.account().webhook_endpoints.push(endpoint);
     let event = open_event(&cluster).await;
@@ -183,18 +180,12 @@ async fn buyers_pay_with_stripe_and_all_books_agree() {
     // The bank asks the buyer.
     let mut ann = Reserved::by(&cluster, "ann", &event.id).await;
     let (status, answer) = ann.pay(&card(&stripe, CONFIRMED)).await;
-    assert_eq!(
-        (status, &answer["status"]),
-        (202, &json!("action_required"))
-    );
+    assert_eq!((status, &answer["status"]), (202, &json!("action_required")));
     let url = answer["action"]["url"].as_str().expect("an address");
     let (page, secret) = url.split_once('#').expect("a secret that no server sees");
     assert!(page.ends_with(&format!("/o/{}/bank", ann.order)), "{page}");
     let (status, answer) = ann.resume().await;
-    assert_eq!(
-        (status, &answer["status"]),
-        (202, &json!("action_required"))
-    );
+    assert_eq!((status, &answer["status"]), (202, &json!("action_required")));
     let confirmed = stripe.account().answer_bank(secret, true);
     confirmed.expect("the payment waits for its buyer");
     ann.resume().await;
@@ -203,32 +194,17 @@ async fn buyers_pay_with_stripe_and_all_books_agree() {
     // The first card is declined.
     let mut ben = Reserved::by(&cluster, "ben", &event.id).await;
     let (status, answer) = ben.pay(&card(&stripe, DECLINED)).await;
-    assert_eq!(
-        (status, &answer["error"]),
-        (402, &json!("PAYMENT_DECLINED"))
-    );
+    assert_eq!((status, &answer["error"]), (402, &json!("PAYMENT_DECLINED")));
     let (status, answer) = ben.pay(&card(&stripe, GOOD)).await;
-    assert_eq!(
-        (status, &answer["status"]),
-        (200, &json!("paid")),
-        "{answer}"
-    );
+    assert_eq!((status, &answer["status"]), (200, &json!("paid")), "{answer}");
 
     // This buyer closes the bank's page and never comes back.
     let mut cem = Reserved::by(&cluster, "cem", &event.id).await;
     let (status, answer) = cem.pay(&card(&stripe, CONFIRMED)).await;
-    assert_eq!(
-        (status, &answer["status"]),
-        (202, &json!("action_required"))
-    );
+    assert_eq!((status, &answer["status"]), (202, &json!("action_required")));
     ahead_ms.fetch_add(BUYER_IS_LATE_MS, Ordering::Relaxed);
     let start = Instant::now();
-    let expected = [
-        "canceled",
-        "requires_payment_method",
-        "succeeded",
-        "succeeded",
-    ];
+    let expected = ["canceled", "requires_payment_method", "succeeded", "succeeded"];
     while payments(&stripe) != expected {
         assert!(start.elapsed() < TIMEOUT, "{:?}", payments(&stripe));
         tokio::time::sleep(Duration::from_millis(100)).await;
@@ -249,9 +225,7 @@ async fn buyers_pay_with_stripe_and_all_books_agree() {
     let (code, text) = usher(&["payments", "reconcile", "--admin", &admin]).await;
     assert_eq!(code, 0, "{text}");
     assert!(text.contains("4 payments of this cluster"), "{text}");
-    let export = [
-        "payments", "export", "--admin", &admin, "--event", &event.id,
-    ];
+    let export = ["payments", "export", "--admin", &admin, "--event", &event.id];
     let (code, journal) = usher(&export).await;
     assert_eq!(code, 0, "{journal}");
     check_journal(&journal);
@@ -292,17 +266,11 @@ async fn a_promoter_learns_before_the_sale_what_would_stop_it() {
     let settings = settings.display().to_string();
     let check = ["payments", "check", "--config", &settings];
     let (code, text) = usher(&check).await;
-    assert!(
-        code == 0 && text.contains("buyers can pay"),
-        "{code}: {text}"
-    );
+    assert!(code == 0 && text.contains("buyers can pay"), "{code}: {text}");
 
     stripe.account().webhook_endpoints.clear();
     let (code, text) = usher(&check).await;
-    assert!(
-        code == 1 && text.contains("WRONG        webhook"),
-        "{code}: {text}"
-    );
+    assert!(code == 1 && text.contains("WRONG        webhook"), "{code}: {text}");
     let currency = [&check[..], &["--currency", "XYZ"]].concat();
     let (code, text) = usher(&currency).await;
     assert!(code == 1 && text.contains("XYZ"), "{code}: {text}");
@@ -315,10 +283,7 @@ async fn a_promoter_learns_before_the_sale_what_would_stop_it() {
     let url = format!("payments.url=http://{}", sandbox.address);
     let other = ["--set", "payments.gateway=sandbox", "--set", &url];
     let (code, text) = usher(&[&check[..], &other].concat()).await;
-    assert!(
-        code == 0 && text.contains("sandbox answers"),
-        "{code}: {text}"
-    );
+    assert!(code == 0 && text.contains("sandbox answers"), "{code}: {text}");
 }
 
 /// Two orders of 20.00 were sold, and a ticket of 10.00 was returned.

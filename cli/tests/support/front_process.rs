@@ -20,10 +20,7 @@ pub struct FrontProcess {
 impl FrontProcess {
     /// `changes` is a TOML document with the settings that differ from the core node's.
     pub fn start(core_config: &Path, changes: &str) -> Self {
-        let mut settings: Table = std::fs::read_to_string(core_config)
-            .unwrap()
-            .parse()
-            .unwrap();
+        let mut settings: Table = std::fs::read_to_string(core_config).unwrap().parse().unwrap();
         settings.retain(|name, _| !["node_id", "data_dir", "peer"].contains(&name));
         let [http, admin] = [(); 2].map(|()| free_address().unwrap());
         let own = format!("role = 'front'\nhttp = '{http}'\nadmin = '{admin}'\n{changes}");

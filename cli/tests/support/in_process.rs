@@ -9,15 +9,11 @@ use std::time::{Duration, Instant};
 
 use base::config::ChallengeMode;
 use http_client::{Request, bearer};
-use raft_node::entry_observer::{
-    AppliedEntry, AppliedProposal, EntryObserver, ProposedEntry, RestoredState,
-};
+use raft_node::entry_observer::{AppliedEntry, AppliedProposal, EntryObserver, ProposedEntry, RestoredState};
 use raft_node::platform::{Clock, Platform};
 use serde_json::{Value, json};
 use server::closed_shop::RECONCILED_FILE;
-use server::config::{
-    Config, HealthLimits, LegalSettings, Payments, Peer, PerClient, RaftTiming, Telemetry,
-};
+use server::config::{Config, HealthLimits, LegalSettings, Payments, Peer, PerClient, RaftTiming, Telemetry};
 use server::providers::Providers;
 use server::{Instruments, run_with};
 use tokio::sync::oneshot;
@@ -183,12 +179,7 @@ pub fn configs(root: &Path, nodes: u64, provider: SocketAddr) -> Vec<Config> {
 }
 
 /// Configurations of a new cluster that continues the keys of the cluster to which `old` belongs.
-pub fn successor_configs(
-    root: &Path,
-    nodes: u64,
-    old: &Config,
-    provider: SocketAddr,
-) -> Vec<Config> {
+pub fn successor_configs(root: &Path, nodes: u64, old: &Config, provider: SocketAddr) -> Vec<Config> {
     let mut configs = configs(root, nodes, provider);
     for config in &mut configs {
         config.lineage = Some(old.origin_cluster_id());
@@ -266,12 +257,7 @@ impl TestCluster {
                 entry_observer: Some(digests.clone()),
                 ..Instruments::default()
             };
-            let server = run_with(
-                config.clone(),
-                platform,
-                Providers::new(config).unwrap(),
-                instruments,
-            );
+            let server = run_with(config.clone(), platform, Providers::new(config).unwrap(), instruments);
             let server = server.await.unwrap();
             let (stop, stopped) = oneshot::channel::<()>();
             let serving = tokio::spawn(async move {
@@ -324,10 +310,7 @@ impl TestCluster {
     }
 
     pub fn admin_names(&self) -> Vec<String> {
-        self.admin_addresses()
-            .iter()
-            .map(ToString::to_string)
-            .collect()
+        self.admin_addresses().iter().map(ToString::to_string).collect()
     }
 
     /// Waits until all messages between shards are delivered and all payments are settled.
@@ -344,10 +327,7 @@ impl TestCluster {
             if outstanding == 0 {
                 return;
             }
-            assert!(
-                start.elapsed() < 2 * TIMEOUT,
-                "{outstanding} still outstanding"
-            );
+            assert!(start.elapsed() < 2 * TIMEOUT, "{outstanding} still outstanding");
             tokio::time::sleep(Duration::from_millis(100)).await;
         }
     }
@@ -499,9 +479,7 @@ impl PairBuyer {
         while !self.stop.load(Ordering::Relaxed) {
             let first = self.rng.below(8);
             let second = (first + 1 + self.rng.below(7)) % 8;
-            let seat = |rng: &mut Rng, section: u64| {
-                format!("S{section}-{}-{}", rng.below(10) + 1, rng.below(20) + 1)
-            };
+            let seat = |rng: &mut Rng, section: u64| format!("S{section}-{}-{}", rng.below(10) + 1, rng.below(20) + 1);
             let seats = [seat(&mut self.rng, first), seat(&mut self.rng, second)];
             let wanted = requests::seats(&self.buyer.event, seats.into());
             let granted = self.buyer.reserve(&wanted).await;

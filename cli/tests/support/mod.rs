@@ -22,12 +22,13 @@ pub const USHER: &str = env!("CARGO_BIN_EXE_usher");
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A hall with a place for a wheelchair.
-pub const HALL: &str = "block,row,number,x,y,category,flags\nBarn,A,1,0,0,Front,wheelchair\nBarn,A,2,55,0,Front,\nBarn,B,1,0,90,Back,\n";
+pub const HALL: &str =
+    "block,row,number,x,y,category,flags\nBarn,A,1,0,0,Front,wheelchair\nBarn,A,2,55,0,Front,\nBarn,B,1,0,90,Back,\n";
 /// A picture of one pixel (PNG).
 pub const PICTURE: &[u8] = &[
-    137, 80, 78, 71, 13, 10, 26, 10, 0, 0, 0, 13, 73, 72, 68, 82, 0, 0, 0, 1, 0, 0, 0, 1, 8, 0, 0,
-    0, 0, 58, 126, 155, 85, 0, 0, 0, 10, 73, 68, 65, 84, 120, 156, 99, 96, 0, 0, 0, 2, 0, 1, 72,
-    175, 164, 113, 0, 0, 0, 0, 73, 69, 78, 68, 174, 66, 96, 130,
+    137, 80, 78, 71, 13, 10, 26, 10, 0, 0, 0, 13, 73, 72, 68, 82, 0, 0, 0, 1, 0, 0, 0, 1, 8, 0, 0, 0, 0, 58, 126, 155,
+    85, 0, 0, 0, 10, 73, 68, 65, 84, 120, 156, 99, 96, 0, 0, 0, 2, 0, 1, 72, 175, 164, 113, 0, 0, 0, 0, 73, 69, 78, 68,
+    174, 66, 96, 130,
 ];
 
 /// The same engine as in `chromium`, without the windows and toolbars around each page, which take much of its time.
@@ -40,10 +41,7 @@ pub async fn browser(packages: &'static str) -> Option<(PathBuf, PathBuf)> {
         let playwright = test_programs::npm("playwright-core", packages)?;
         let chromium = test_programs::debian(CHROMIUM, CHROMIUM)?;
         let packages = playwright.ancestors().nth(3);
-        Some((
-            packages.expect("it is in node_modules/.bin").to_owned(),
-            chromium,
-        ))
+        Some((packages.expect("it is in node_modules/.bin").to_owned(), chromium))
     };
     let installed = tokio::task::spawn_blocking(install).await;
     installed.expect("nothing is missing")
@@ -99,10 +97,7 @@ pub async fn eventually<T>(mut attempt: impl AsyncFnMut() -> Result<T, String>) 
 pub async fn call(address: SocketAddr, request: &Request<'_>) -> (u16, Value) {
     let mut connection = Connection::new(address);
     match connection.call(request, REQUEST_TIMEOUT).await {
-        Ok(reply) => (
-            reply.status,
-            serde_json::from_slice(reply.body).unwrap_or_default(),
-        ),
+        Ok(reply) => (reply.status, serde_json::from_slice(reply.body).unwrap_or_default()),
         Err(error) => (0, Value::String(error.to_string())),
     }
 }

@@ -58,10 +58,7 @@ impl Trial {
     }
 
     async fn stop(mut self) {
-        let pid = self
-            .process
-            .id()
-            .and_then(|id| Pid::from_raw(id.cast_signed()));
+        let pid = self.process.id().and_then(|id| Pid::from_raw(id.cast_signed()));
         kill_process(pid.expect("it runs"), Signal::TERM).expect("a signal");
         assert!(self.process.wait().await.expect("it ends").success());
     }
@@ -120,8 +117,7 @@ async fn a_trial_sells_its_samples_once_and_shows_them_in_a_browser() {
 
 async fn other_commands_refuse(root: &Path, dir: &str, data: &str) {
     let refusal = "only `usher try` can run";
-    let [http, peer, admin, provider] =
-        [(); 4].map(|()| free_address().expect("a port").to_string());
+    let [http, peer, admin, provider] = [(); 4].map(|()| free_address().expect("a port").to_string());
     let id = std::fs::read_to_string(Path::new(dir).join("usher-trial")).expect("the marker");
     let mut settings = json!({
         "cluster_id": random_uuid(), "node_id": 1, "data_dir": data, "dev": true,

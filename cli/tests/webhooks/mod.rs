@@ -19,23 +19,19 @@ const PATIENCE: Duration = Duration::from_secs(120);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_flaky_receiver_verifies_every_fact_across_a_killed_leader() {
-    let packages =
-        tokio::task::spawn_blocking(|| test_programs::npm_packages("standardwebhooks@1.4.2"));
+    let packages = tokio::task::spawn_blocking(|| test_programs::npm_packages("standardwebhooks@1.4.2"));
     let Some(packages) = packages.await.expect("no panic") else {
         return;
     };
     // `node` looks for packages in the folders above a script.
     let script = packages.join("receiver.mjs");
-    std::fs::write(&script, include_str!("receiver.mjs"))
-        .expect("the build directory can be written");
+    std::fs::write(&script, include_str!("receiver.mjs")).expect("the build directory can be written");
     let dir = tempfile::tempdir().expect("a directory");
     let plan = Plan {
         sends_webhooks: true,
         ..Plan::new(3, 2, dir.path().join("cluster"))
     };
-    let mut cluster = Cluster::start_program(&plan, USHER.into())
-        .await
-        .expect("a cluster");
+    let mut cluster = Cluster::start_program(&plan, USHER.into()).await.expect("a cluster");
     let nodes = cluster.http_addresses();
     let sections = json!([{"name": "Stalls", "rows": 10, "seats_per_row": 20, "price": 4_000}]);
     let event = open_event::event_on_sale(
@@ -48,9 +44,7 @@ async fn a_flaky_receiver_verifies_every_fact_across_a_killed_leader() {
         },
         sections,
     );
-    let event = open_event::create(&nodes, &event)
-        .await
-        .expect("an event on sale");
+    let event = open_event::create(&nodes, &event).await.expect("an event on sale");
     let client = ClusterClient::new(&nodes, 1);
     let token = open_event::token(&client, open_event::ORGANIZER, "organizer")
         .await
@@ -64,10 +58,7 @@ async fn a_flaky_receiver_verifies_every_fact_across_a_killed_leader() {
         .arg(script)
         .args([format!("http://{}", nodes[survivor]), event.id, token]);
     receiver.stdin(Stdio::piped()).stdout(Stdio::piped());
-    let mut receiver = receiver
-        .kill_on_drop(true)
-        .spawn()
-        .expect("node is installed");
+    let mut receiver = receiver.kill_on_drop(true).spawn().expect("node is installed");
     let mut input = receiver.stdin.take().expect("it is piped");
     let mut output = BufReader::new(receiver.stdout.take().expect("it is piped")).lines();
     let mut next_line = async || {
@@ -81,10 +72,7 @@ async fn a_flaky_receiver_verifies_every_fact_across_a_killed_leader() {
     // The leadership may have moved to the node that the script uses.
     let victim = leader().await.filter(|leader| *leader != survivor);
     cluster.kill_node(victim.unwrap_or((survivor + 1) % nodes.len()));
-    input
-        .write_all(b"killed\n")
-        .await
-        .expect("the receiver waits");
+    input.write_all(b"killed\n").await.expect("the receiver waits");
     let result = next_line().await;
     assert!(result.starts_with("verified "), "{result}");
     cluster.stop().await;

@@ -13,9 +13,7 @@ where
 {
     let (mut tx, rx) = oneshot::channel();
     let thread = std::thread::spawn(move || {
-        let runtime = tokio::runtime::Builder::new_current_thread()
-            .enable_all()
-            .build();
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
         let runtime = runtime.expect("the process has file descriptors left for another runtime");
         runtime.block_on(async {
             tokio::select! {

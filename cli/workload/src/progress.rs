@@ -57,9 +57,7 @@ struct Terminal {
 impl Progress {
     /// Shows a progress bar and a row for each node in a terminal, plain lines elsewhere.
     pub fn new(nodes: usize) -> Self {
-        let terminal = std::io::stderr()
-            .is_terminal()
-            .then(|| Terminal::new(nodes));
+        let terminal = std::io::stderr().is_terminal().then(|| Terminal::new(nodes));
         Self {
             terminal,
             ..Self::plain_lines()
@@ -90,10 +88,7 @@ impl Progress {
         match &self.terminal {
             Some(terminal) => terminal.show(sale),
             None => {
-                let mut last = self
-                    .last_line
-                    .lock()
-                    .unwrap_or_else(PoisonError::into_inner);
+                let mut last = self.last_line.lock().unwrap_or_else(PoisonError::into_inner);
                 if last.is_none_or(|last| last.elapsed() >= LINE_INTERVAL) {
                     *last = Some(Instant::now());
                     drop(last);
@@ -115,13 +110,10 @@ impl Progress {
 impl Terminal {
     fn new(nodes: usize) -> Self {
         let all = MultiProgress::new();
-        let style = |template: &str| {
-            ProgressStyle::with_template(template).expect("the templates here are well-formed")
-        };
+        let style =
+            |template: &str| ProgressStyle::with_template(template).expect("the templates here are well-formed");
         let sold = all.add(ProgressBar::new(0));
-        sold.set_style(style(
-            "{msg:<18} [{bar:40.green}] {pos}/{len} sold {percent}%",
-        ));
+        sold.set_style(style("{msg:<18} [{bar:40.green}] {pos}/{len} sold {percent}%"));
         let line = |_| {
             let line = all.add(ProgressBar::new_spinner());
             line.set_style(style("{msg}"));
@@ -176,9 +168,7 @@ fn plain_line(sale: &SaleStatus) -> String {
             (false, _) => format!("{}:DOWN", node.id),
         })
         .collect();
-    let SaleStatus {
-        phase, sold, total, ..
-    } = sale;
+    let SaleStatus { phase, sold, total, .. } = sale;
     format!(
         "{phase}: {sold}/{total} sold,{}, nodes {}",
         facts(sale),

@@ -18,12 +18,7 @@ pub fn longest_gap(answers: &[Instant], from: Instant, to: Instant) -> Duration 
 
 /// Like [`longest_gap`], but the gap that contains `from` is measured from the last answer before it, or from
 /// `start` if there is none.
-pub fn longest_gap_around(
-    answers: &[Instant],
-    start: Instant,
-    from: Instant,
-    to: Instant,
-) -> Duration {
+pub fn longest_gap_around(answers: &[Instant], start: Instant, from: Instant, to: Instant) -> Duration {
     let before = answers.partition_point(|&at| at <= from);
     let from = before.checked_sub(1).map_or(start, |last| answers[last]);
     longest_gap(answers, from, to)
@@ -36,10 +31,7 @@ pub fn nearest_rank<T: Copy>(sorted: &[T], percent: usize) -> Option<T> {
 }
 
 /// Several percentiles of unsorted values by the nearest-rank method; zeros if there are no values.
-pub fn percentiles<T: Copy + Default + PartialOrd, const N: usize>(
-    mut values: Vec<T>,
-    percents: [usize; N],
-) -> [T; N] {
+pub fn percentiles<T: Copy + Default + PartialOrd, const N: usize>(mut values: Vec<T>, percents: [usize; N]) -> [T; N] {
     values.sort_by(|a, b| a.partial_cmp(b).expect("measurements are numbers"));
     percents.map(|percent| nearest_rank(&values, percent).unwrap_or_default())
 }

@@ -97,13 +97,8 @@ pub struct Placement {
 impl Placement {
     /// The nodes that vote in any shard.
     pub fn shard_voters(&self) -> BTreeSet<u64> {
-        let shards = self
-            .groups
-            .iter()
-            .filter(|(group, _)| **group != crate::SYSTEM_GROUP);
-        shards
-            .flat_map(|(_, it)| it.voters.iter().copied())
-            .collect()
+        let shards = self.groups.iter().filter(|(group, _)| **group != crate::SYSTEM_GROUP);
+        shards.flat_map(|(_, it)| it.voters.iter().copied()).collect()
     }
 
     /// The highest number of a group; 0 before the first placement.

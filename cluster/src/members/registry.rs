@@ -12,11 +12,7 @@ pub struct Registry {
 }
 
 impl Registry {
-    pub fn from_parts(
-        nodes: BTreeMap<u64, NodeRecord>,
-        removed: BTreeSet<u64>,
-        placement: Placement,
-    ) -> Self {
+    pub fn from_parts(nodes: BTreeMap<u64, NodeRecord>, removed: BTreeSet<u64>, placement: Placement) -> Self {
         Self {
             nodes,
             removed,

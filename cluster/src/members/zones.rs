@@ -38,12 +38,7 @@ impl Zones {
 
     /// Whether replacing the `old` voters by the `new` ones spreads them less evenly although `members` would
     /// allow a better choice. Adding voters always increases the skew, so it is never reported.
-    pub fn worsens_skew(
-        &self,
-        old: &BTreeSet<u64>,
-        new: &BTreeSet<u64>,
-        members: &BTreeSet<u64>,
-    ) -> bool {
+    pub fn worsens_skew(&self, old: &BTreeSet<u64>, new: &BTreeSet<u64>, members: &BTreeSet<u64>) -> bool {
         let skew = self.skew(new);
         new.len() <= old.len() && skew > self.skew(old) && skew > self.skew_min(members, new.len())
     }

@@ -2,9 +2,7 @@
 //! API to refuse changes that could not be completed.
 
 use super::next_steps::next_steps;
-use super::observation::{
-    GroupObservation, GroupObservations, ReadinessLimits, ReplicaObservation,
-};
+use super::observation::{GroupObservation, GroupObservations, ReadinessLimits, ReplicaObservation};
 use super::step::{Blocked, Step};
 use crate::members::{NewShards, NodeRecord, Registry};
 
@@ -21,11 +19,7 @@ pub struct DryRun {
 
 /// Plans all steps to the desired placement, assuming that every step succeeds and every new replica catches
 /// up.
-pub fn dry_run(
-    mut registry: Registry,
-    mut observed: GroupObservations,
-    limits: ReadinessLimits,
-) -> DryRun {
+pub fn dry_run(mut registry: Registry, mut observed: GroupObservations, limits: ReadinessLimits) -> DryRun {
     let placement = registry.placement();
     if let Some((groups, new)) = placement.new_shards().zip(placement.new_shards.as_ref()) {
         for group in groups {
@@ -75,9 +69,7 @@ pub fn apply_step(registry: &mut Registry, observed: &mut GroupObservations, ste
             registry.nodes.insert(*node, record);
         }
         Step::SetPlacement {
-            replication,
-            groups,
-            ..
+            replication, groups, ..
         } => registry.replace_placement(*replication, groups.iter().cloned().collect()),
         Step::FinishNodeRemoval { node } => registry.finish_removal(*node),
         Step::ReleaseReplica { group, node } => {
@@ -108,11 +100,7 @@ pub fn apply_step(registry: &mut Registry, observed: &mut GroupObservations, ste
     }
 }
 
-fn change(
-    observed: &mut GroupObservations,
-    group: u32,
-    change: impl FnOnce(&mut GroupObservation),
-) {
+fn change(observed: &mut GroupObservations, group: u32, change: impl FnOnce(&mut GroupObservation)) {
     if let Some(Some(observed)) = observed.get_mut(&group) {
         change(observed);
     }

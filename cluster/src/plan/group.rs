@@ -54,9 +54,7 @@ impl GroupPlanner<'_> {
             return Ok(Some(step));
         }
         match desired.leader.filter(|to| *to != observed.leader) {
-            Some(node) if !observed.is_ready(node, self.limits) => {
-                Err(Reason::LeaderNotReady { node })
-            }
+            Some(node) if !observed.is_ready(node, self.limits) => Err(Reason::LeaderNotReady { node }),
             Some(to) => Ok(Some(Step::TransferLeader { group, to })),
             None => Ok(None),
         }
@@ -79,8 +77,7 @@ impl GroupPlanner<'_> {
     fn learner_to_remove(&self) -> Option<Step> {
         let stays = |node: &u64| {
             let state = self.registry.state(*node);
-            state.is_some_and(|state| state != NodeState::Leaving)
-                && self.registry.belongs_to(*node, self.group)
+            state.is_some_and(|state| state != NodeState::Leaving) && self.registry.belongs_to(*node, self.group)
         };
         let mut learners = self.observed.learners();
         let node = learners.find(|node| !stays(node) && !self.retained.contains(node))?;
@@ -91,17 +88,12 @@ impl GroupPlanner<'_> {
     fn replica_to_release(&self) -> Option<Step> {
         let mut retiring = self.registry.placement().retiring.iter().copied();
         let has_left = |node| !self.observed.replicas.contains_key(&node);
-        let (group, node) =
-            retiring.find(|(group, node)| *group == self.group && has_left(*node))?;
+        let (group, node) = retiring.find(|(group, node)| *group == self.group && has_left(*node))?;
         Some(Step::ReleaseReplica { group, node })
     }
 
     /// The next step from the present voters towards the desired ones.
-    fn change_voters(
-        &self,
-        voters: &BTreeSet<u64>,
-        desired: &GroupPlacement,
-    ) -> Result<Step, Reason> {
+    fn change_voters(&self, voters: &BTreeSet<u64>, desired: &GroupPlacement) -> Result<Step, Reason> {
         let (observed, group) = (self.observed, self.group);
         for node in desired.voters.difference(voters).copied() {
             if !observed.is_responsive(node, self.limits) {

@@ -36,11 +36,7 @@ pub(super) fn choose_where(
 }
 
 /// Gives every group a preferred leader.
-pub(super) fn assign(
-    groups: &mut BTreeMap<u32, GroupPlacement>,
-    members: &BTreeSet<u64>,
-    load: &BTreeMap<u32, u64>,
-) {
+pub(super) fn assign(groups: &mut BTreeMap<u32, GroupPlacement>, members: &BTreeSet<u64>, load: &BTreeMap<u32, u64>) {
     let mut assignment = LeaderAssignment {
         leaders: BTreeMap::new(),
         groups,
@@ -68,8 +64,7 @@ struct LeaderAssignment<'a> {
 impl LeaderAssignment<'_> {
     fn led_by(&self, node: u64) -> impl Iterator<Item = u32> {
         let led = self.leaders.iter();
-        led.filter(move |(_, leader)| **leader == node)
-            .map(|(group, _)| *group)
+        led.filter(move |(_, leader)| **leader == node).map(|(group, _)| *group)
     }
 
     fn group_load(&self, group: u32) -> u64 {
@@ -96,8 +91,7 @@ impl LeaderAssignment<'_> {
         open.sort_by_key(|group| (Reverse(self.group_load(*group)), *group));
         for group in open {
             let voters = self.groups[&group].voters.iter().copied();
-            let least = voters
-                .min_by_key(|node| (self.led_by(*node).count(), self.node_load(*node), *node));
+            let least = voters.min_by_key(|node| (self.led_by(*node).count(), self.node_load(*node), *node));
             if let Some(leader) = least {
                 self.leaders.insert(group, leader);
             }
@@ -155,9 +149,8 @@ impl LeaderAssignment<'_> {
         let led: Vec<(u32, u64)> = led.collect();
         for (index, &(group_a, a)) in led.iter().enumerate() {
             for &(group_b, b) in &led[index + 1..] {
-                let possible = a != b
-                    && self.groups[&group_a].voters.contains(&b)
-                    && self.groups[&group_b].voters.contains(&a);
+                let possible =
+                    a != b && self.groups[&group_a].voters.contains(&b) && self.groups[&group_b].voters.contains(&a);
                 if !possible {
                     continue;
                 }

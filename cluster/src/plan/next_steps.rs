@@ -11,11 +11,7 @@ use crate::SYSTEM_GROUP;
 use crate::members::{GroupPlacement, NodeState, Registry, Zones};
 
 /// The next steps from the observed state towards the placement. `observed` must contain every group.
-pub fn next_steps(
-    registry: &Registry,
-    observed: &GroupObservations,
-    limits: ReadinessLimits,
-) -> Plan {
+pub fn next_steps(registry: &Registry, observed: &GroupObservations, limits: ReadinessLimits) -> Plan {
     let register = register_members(registry, observed);
     if !register.is_empty() {
         return Plan {
@@ -79,23 +75,17 @@ pub fn next_steps(
     let finish = removed.map(|node| Step::FinishNodeRemoval { node });
     plan.steps.extend(finish);
     // The reconciler runs on the leader of the system group, so it transfers that leadership last.
-    plan.steps.sort_by_key(
-        |step| matches!(step, Step::TransferLeader { group, .. } if *group == SYSTEM_GROUP),
-    );
+    plan.steps
+        .sort_by_key(|step| matches!(step, Step::TransferLeader { group, .. } if *group == SYSTEM_GROUP));
     plan
 }
 
 /// Added shards become usable when every core node that answers can read them.
-fn finish_new_shards(
-    registry: &Registry,
-    observed: &GroupObservations,
-    limits: ReadinessLimits,
-) -> Option<Step> {
+fn finish_new_shards(registry: &Registry, observed: &GroupObservations, limits: ReadinessLimits) -> Option<Step> {
     let placement = registry.placement();
     let system = observed.get(&SYSTEM_GROUP)?.as_ref()?;
-    let is_reader = |node: &u64| {
-        registry.state(*node) != Some(NodeState::Leaving) && system.is_responsive(*node, limits)
-    };
+    let is_reader =
+        |node: &u64| registry.state(*node) != Some(NodeState::Leaving) && system.is_responsive(*node, limits);
     let readers: Vec<u64> = registry.core_nodes().filter(is_reader).collect();
     let is_readable = |group: u32| {
         let observed = observed.get(&group).and_then(Option::as_ref);
@@ -103,17 +93,14 @@ fn finish_new_shards(
     };
     let shards = u16::try_from(placement.last_group()).ok()?;
     let mut added = placement.new_shards()?;
-    added
-        .all(is_readable)
-        .then_some(Step::FinishNewShards { shards })
+    added.all(is_readable).then_some(Step::FinishNewShards { shards })
 }
 
 /// Whether a node has a replica of a ledger shard. A shard that could not be observed may have one.
 fn may_be_in_a_shard(observed: &GroupObservations, node: u64) -> bool {
     observed.iter().any(|(group, observed)| {
         let observed = observed.as_ref();
-        *group != SYSTEM_GROUP
-            && observed.is_none_or(|observed| observed.replicas.contains_key(&node))
+        *group != SYSTEM_GROUP && observed.is_none_or(|observed| observed.replicas.contains_key(&node))
     })
 }
 
@@ -126,12 +113,10 @@ fn register_members(registry: &Registry, observed: &GroupObservations) -> Vec<St
             unregistered.insert(*node, &replica.peer);
         }
     }
-    let steps = unregistered
-        .into_iter()
-        .map(|(node, peer)| Step::RegisterNode {
-            node,
-            peer: peer.to_owned(),
-        });
+    let steps = unregistered.into_iter().map(|(node, peer)| Step::RegisterNode {
+        node,
+        peer: peer.to_owned(),
+    });
     steps.collect()
 }
 
@@ -152,10 +137,7 @@ fn update_placement(registry: &Registry, observed: &GroupObservations) -> Option
         let most = voters.map(|voters| voters.len()).max().unwrap_or(1);
         (u8::try_from(most).unwrap_or(1), current_placement(observed))
     } else {
-        (
-            placement.replication,
-            outdated_placement(registry, observed)?,
-        )
+        (placement.replication, outdated_placement(registry, observed)?)
     };
     match repair(registry, replication, &base) {
         Ok(groups) if groups == placement.groups => None,
@@ -167,14 +149,8 @@ fn update_placement(registry: &Registry, observed: &GroupObservations) -> Option
             }],
             blocked: Vec::new(),
         }),
-        Err(Unplaceable {
-            members,
-            replication,
-        }) => {
-            let reason = Reason::TooFewMembers {
-                members,
-                replication,
-            };
+        Err(Unplaceable { members, replication }) => {
+            let reason = Reason::TooFewMembers { members, replication };
             Some(blocked(None, reason))
         }
     }
@@ -184,10 +160,7 @@ fn update_placement(registry: &Registry, observed: &GroupObservations) -> Option
 ///
 /// A placement is outdated if it includes nodes that may not vote, or if new nodes or zones became known
 /// since and it would spread a group's voters less evenly than they are now.
-fn outdated_placement(
-    registry: &Registry,
-    observed: &GroupObservations,
-) -> Option<BTreeMap<u32, GroupPlacement>> {
+fn outdated_placement(registry: &Registry, observed: &GroupObservations) -> Option<BTreeMap<u32, GroupPlacement>> {
     let (members, zones) = (registry.members(), Zones::of(registry));
     let mut base = registry.placement().groups.clone();
     let mut groups = base.values();

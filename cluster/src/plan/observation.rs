@@ -73,15 +73,9 @@ impl GroupObservation {
     }
 
     /// The voters of `config` that are not ready, if the ready ones are no majority; `None` if they are.
-    pub fn missing(
-        &self,
-        config: &BTreeSet<u64>,
-        limits: ReadinessLimits,
-    ) -> Option<BTreeSet<u64>> {
-        let (ready, missing): (BTreeSet<u64>, BTreeSet<u64>) = config
-            .iter()
-            .copied()
-            .partition(|node| self.is_ready(*node, limits));
+    pub fn missing(&self, config: &BTreeSet<u64>, limits: ReadinessLimits) -> Option<BTreeSet<u64>> {
+        let (ready, missing): (BTreeSet<u64>, BTreeSet<u64>) =
+            config.iter().copied().partition(|node| self.is_ready(*node, limits));
         let half = 2 * ready.len() == config.len();
         let majority = 2 * ready.len() > config.len() || (half && planted!(PlanCountsHalfAsQuorum));
         (!majority).then_some(missing)

@@ -65,9 +65,7 @@ impl Step {
     #[must_use]
     pub fn affects_clients(&self) -> bool {
         match self {
-            Self::ChangeVoters { .. }
-            | Self::FinishVoterChange { .. }
-            | Self::TransferLeader { .. } => true,
+            Self::ChangeVoters { .. } | Self::FinishVoterChange { .. } | Self::TransferLeader { .. } => true,
             Self::RegisterNode { .. }
             | Self::SetPlacement { .. }
             | Self::AddLearner { .. }
@@ -137,8 +135,7 @@ impl Blocked {
     pub fn remedy(&self) -> String {
         match &self.reason {
             Reason::NoLeader => {
-                "wait for an election, or start the nodes that are down: a majority is needed"
-                    .to_owned()
+                "wait for an election, or start the nodes that are down: a majority is needed".to_owned()
             }
             Reason::MembershipUncommitted => "wait until a majority has stored it".to_owned(),
             Reason::NoQuorum { missing } | Reason::NoNewQuorum { missing } => {
@@ -153,12 +150,9 @@ impl Blocked {
             Reason::LeaderNotReady { node } => {
                 format!("wait for node {node}, or rebalance if it will not return")
             }
-            Reason::TooFewMembers { .. } => {
-                "add a node, or rebalance with fewer replicas".to_owned()
-            }
+            Reason::TooFewMembers { .. } => "add a node, or rebalance with fewer replicas".to_owned(),
             Reason::FilesMissing { unavailable: 0, .. } | Reason::FactsMissing { .. } => {
-                "wait until they have fetched them, and check that they run and have disk space"
-                    .to_owned()
+                "wait until they have fetched them, and check that they run and have disk space".to_owned()
             }
             Reason::FilesMissing { node, .. } => format!(
                 "start node {node}, or copy the files from its disk or a backup; `usher cluster remove {node} --abandon-files` gives them up"
@@ -174,33 +168,24 @@ impl fmt::Display for Blocked {
         }
         match &self.reason {
             Reason::NoLeader => f.write_str("no leader answers"),
-            Reason::MembershipUncommitted => {
-                f.write_str("a change of its members is not committed yet")
-            }
+            Reason::MembershipUncommitted => f.write_str("a change of its members is not committed yet"),
             Reason::NoQuorum { missing } => write!(
                 f,
                 "too few of its voters answer and are caught up; {} missing",
                 Nodes(missing)
             ),
-            Reason::NoNewQuorum { missing } => write!(
-                f,
-                "the change would cost its quorum; {} missing",
-                Nodes(missing)
-            ),
+            Reason::NoNewQuorum { missing } => {
+                write!(f, "the change would cost its quorum; {} missing", Nodes(missing))
+            }
             Reason::NotResponding { node } => write!(f, "node {node} has not answered lately"),
             Reason::Behind { node, entries } => {
                 write!(f, "node {node} still lacks {entries} entries")
             }
-            Reason::ZonesUneven => {
-                f.write_str("the change would put more voters into one zone than necessary")
-            }
+            Reason::ZonesUneven => f.write_str("the change would put more voters into one zone than necessary"),
             Reason::LeaderNotReady { node } => {
                 write!(f, "node {node} is to lead it and is not ready")
             }
-            Reason::TooFewMembers {
-                members,
-                replication,
-            } => write!(
+            Reason::TooFewMembers { members, replication } => write!(
                 f,
                 "each group needs {replication} voters, and only {members} nodes may vote"
             ),
@@ -238,12 +223,7 @@ impl fmt::Display for Step {
                 write!(f, "{}: add a replica on node {node}", Group(*group))
             }
             Self::ChangeVoters { group, voters } => {
-                write!(
-                    f,
-                    "{}: change the voters to {}",
-                    Group(*group),
-                    Nodes(voters)
-                )
+                write!(f, "{}: change the voters to {}", Group(*group), Nodes(voters))
             }
             Self::FinishVoterChange { group, voters } => write!(
                 f,

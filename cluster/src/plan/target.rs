@@ -10,9 +10,7 @@ use crate::members::{GroupPlacement, Registry};
 /// The present voters of each group as a placement without preferred leaders.
 pub fn current_placement(observed: &GroupObservations) -> BTreeMap<u32, GroupPlacement> {
     let groups = observed.iter().map(|(group, observed)| {
-        let voters = observed
-            .as_ref()
-            .and_then(|observed| observed.configs.last());
+        let voters = observed.as_ref().and_then(|observed| observed.configs.last());
         let placement = GroupPlacement {
             voters: voters.cloned().unwrap_or_default(),
             leader: None,
@@ -36,18 +34,11 @@ pub fn repair(
 }
 
 /// The present placement with further shards, up to the number `shards`. The other groups keep their voters and leaders.
-pub fn with_shards(
-    registry: &Registry,
-    shards: u16,
-) -> Result<BTreeMap<u32, GroupPlacement>, Unplaceable> {
+pub fn with_shards(registry: &Registry, shards: u16) -> Result<BTreeMap<u32, GroupPlacement>, Unplaceable> {
     let placement = registry.placement();
     let added = placement.last_group() + 1..=u32::from(shards);
     let mut base = placement.groups.clone();
-    base.extend(
-        added
-            .clone()
-            .map(|group| (group, GroupPlacement::default())),
-    );
+    base.extend(added.clone().map(|group| (group, GroupPlacement::default())));
     let mut groups = repair(registry, placement.replication, &base)?;
     leaders::choose_where(&mut groups, |group, _| added.contains(&group));
     Ok(groups)

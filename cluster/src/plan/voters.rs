@@ -40,10 +40,7 @@ impl VoterAssignment {
         let cores = registry.candidates(SYSTEM_GROUP);
         if replication == 0 || cores.len() < usize::from(replication) {
             let members = cores.len();
-            return Err(Unplaceable {
-                members,
-                replication,
-            });
+            return Err(Unplaceable { members, replication });
         }
         let groups = base.iter().map(|(group, placement)| {
             let voters = placement.voters.intersection(&members).copied().collect();
@@ -150,8 +147,7 @@ impl VoterAssignment {
                         && self.candidates(**group).contains(&new)
                         && self.cost_after(**group, old, new) <= self.cost(voters)
                 });
-                let best = movable
-                    .min_by_key(|(group, placement)| (placement.leader == Some(old), **group));
+                let best = movable.min_by_key(|(group, placement)| (placement.leader == Some(old), **group));
                 if let Some((&group, _)) = best {
                     return Some((group, old, new));
                 }

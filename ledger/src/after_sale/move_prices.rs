@@ -80,22 +80,14 @@ impl Order {
             self.price_at(place).is_some_and(is_free)
                 && match self.code_discount(rules, place) {
                     Some(code) => code.waives_any_price(),
-                    None => self
-                        .first_price(place)
-                        .is_some_and(SeatPrice::is_complimentary),
+                    None => self.first_price(place).is_some_and(SeatPrice::is_complimentary),
                 }
         })
     }
 
     /// The discount that a ticket would get after moving to a seat in `section` whose list price is `full`. `place` is the ticket's index
     /// in its order.
-    fn discount_on(
-        &self,
-        plan: &EventPlan,
-        place: u8,
-        section: SectionNo,
-        full: Money,
-    ) -> Option<Money> {
+    fn discount_on(&self, plan: &EventPlan, place: u8, section: SectionNo, full: Money) -> Option<Money> {
         let rules = &plan.rules;
         if let Some(code) = self.code_discount(rules, place) {
             let voucher = rules.voucher(self.voucher()?.code.voucher);
@@ -107,9 +99,7 @@ impl Order {
         Some(if first.is_complimentary() {
             full
         } else {
-            first
-                .discount
-                .min(full.saturating_sub(first.price + first.credit))
+            first.discount.min(full.saturating_sub(first.price + first.credit))
         })
     }
 
@@ -122,7 +112,6 @@ impl Order {
 
     /// The price at which the ticket at `place` was originally bought, before any change of its seat or type.
     fn first_price(&self, place: u8) -> Option<SeatPrice> {
-        self.prices_of(self.with_earlier_places(PlaceMask::of(place)))
-            .next()
+        self.prices_of(self.with_earlier_places(PlaceMask::of(place))).next()
     }
 }

@@ -55,9 +55,7 @@ impl Ledger {
         let held = self.exchange_seats(&holds, &granted, &checked.returned, now);
         self.replace_tickets(moved, &holds, &before);
         let clerk = Till::parse(method(moved)).map(|till| till.clerk);
-        self.with_payout(id, clerk, |ledger| {
-            ledger.book_move(moved, &checked, &held, now)
-        })?;
+        self.with_payout(id, clerk, |ledger| ledger.book_move(moved, &checked, &held, now))?;
         self.apply_resale_refunds(resold, now);
         probes::reached(probes::Mark::TicketsMoved);
         self.record_change(Change::TicketsMoved {
@@ -92,15 +90,10 @@ impl Ledger {
     ///
     /// # Errors
     /// The rejection that the command would get.
-    pub fn check_moved_seats(
-        &self,
-        order: &Order,
-        moved: &MoveTickets,
-    ) -> Result<Vec<ResaleRefund>, Rejection> {
+    pub fn check_moved_seats(&self, order: &Order, moved: &MoveTickets) -> Result<Vec<ResaleRefund>, Rejection> {
         self.check_unused_tickets(moved)?;
         let first = order.legs.len();
-        self.seats
-            .check_unused(order.id, first..first + moved.legs.len())?;
+        self.seats.check_unused(order.id, first..first + moved.legs.len())?;
         let returned = seats_of(order, &places(order, &moved.tickets)?);
         let own = || moved.legs.iter().filter(|leg| leg.shard == self.shard);
         self.seats
@@ -148,9 +141,7 @@ impl Ledger {
         let others = self.ask_for_tickets(&moved.tickets, TicketChange::Move)?;
         let find = |id: &TicketId| {
             let other = others.iter().find(|ticket| ticket.id == *id).copied();
-            other
-                .or_else(|| self.held_ticket(*id))
-                .ok_or(Rejection::TicketUnknown)
+            other.or_else(|| self.held_ticket(*id)).ok_or(Rejection::TicketUnknown)
         };
         moved.tickets.iter().map(find).collect()
     }
@@ -198,12 +189,7 @@ impl Ledger {
         resold.dry_run(&copy, now)
     }
 
-    fn check_move(
-        &self,
-        order: &Order,
-        moved: &MoveTickets,
-        from: Vec<u8>,
-    ) -> Result<CheckedMove, Rejection> {
+    fn check_move(&self, order: &Order, moved: &MoveTickets, from: Vec<u8>) -> Result<CheckedMove, Rejection> {
         let event = order.event;
         let plan = &self.events.get(&event).ok_or(Rejection::EventUnknown)?.plan;
         let seats = if self.version >= version::RESERVATIONS {
@@ -219,9 +205,7 @@ impl Ledger {
         if !(is_here || self.has_transactions()) || usize::from(seats) != from.len() || has_extras {
             return Err(Rejection::OrderInvalid);
         }
-        if !moved.types.is_empty()
-            && (self.version < version::EXCHANGES || moved.types.len() != from.len())
-        {
+        if !moved.types.is_empty() && (self.version < version::EXCHANGES || moved.types.len() != from.len()) {
             return Err(Rejection::OrderInvalid);
         }
         if order.place_count() + seats > SEATS_PER_ORDER_MAX {
@@ -287,9 +271,7 @@ impl Ledger {
                 until: now.plus_ms(1),
                 ..hold.clone()
             };
-            let sold = self
-                .seats
-                .sell_at_once(&hold, self.version, now, tickets, due);
+            let sold = self.seats.sell_at_once(&hold, self.version, now, tickets, due);
             sold.expect("the seats were found free, and the legs unused")
         };
         holds.iter().map(sell).collect()
@@ -298,9 +280,10 @@ impl Ledger {
     /// After a change of seats, assigns each new ticket to the holder of the ticket that it replaces. Only this shard's tickets are
     /// changed.
     fn replace_tickets(&mut self, moved: &MoveTickets, holds: &[HoldLeg], before: &[HeldTicket]) {
-        let new = moved.legs.iter().zip(holds).flat_map(|(leg, hold)| {
-            (0..leg.want.count() as u8).map(|ordinal| ticket_id(leg.shard, hold.leg, ordinal))
-        });
+        let new =
+            moved.legs.iter().zip(holds).flat_map(|(leg, hold)| {
+                (0..leg.want.count() as u8).map(|ordinal| ticket_id(leg.shard, hold.leg, ordinal))
+            });
         for (before, after) in before.iter().zip(new) {
             self.tickets
                 .set_ownership(before.id, Ownership::default(), &mut self.due);
@@ -372,9 +355,7 @@ impl Order {
     /// applies to the seat that replaces it.
     fn add_move(&mut self, moved: Move) {
         if let Some(mut used) = self.voucher() {
-            let covered = moved
-                .pairs()
-                .filter(|(from, _)| used.places.contains(*from));
+            let covered = moved.pairs().filter(|(from, _)| used.places.contains(*from));
             used.places = used.places.with(covered.map(|(_, to)| to).collect());
             self.set_voucher(Some(used));
         }
@@ -390,12 +371,8 @@ impl Order {
             let made = self.legs.iter().skip(first);
             let types = self.ticket_types().into_iter().skip(moved.to.into());
             moved.from == from
-                && types
-                    .zip(&command.types)
-                    .all(|(kind, wanted)| kind == *wanted)
-                && made
-                    .zip(&command.legs)
-                    .all(|(leg, want)| leg.same_request(want))
+                && types.zip(&command.types).all(|(kind, wanted)| kind == *wanted)
+                && made.zip(&command.legs).all(|(leg, want)| leg.same_request(want))
         };
         self.moves().iter().any(is_same)
     }

@@ -52,12 +52,6 @@ impl Ledger {
         let earlier = self.earlier_terms.get(&order.event);
         let at = |time: Timestamp| earlier?.iter().find(|it| it.until > time)?.returns;
         let offered = self.times_of_purchase(order).filter_map(at).chain(present);
-        offered.reduce(|best, later| {
-            if later.is_as_good_as(best) {
-                later
-            } else {
-                best
-            }
-        })
+        offered.reduce(|best, later| if later.is_as_good_as(best) { later } else { best })
     }
 }

@@ -12,12 +12,7 @@ use crate::step::{Answer, Grant, HeldTicket};
 impl Ledger {
     /// Prepares a change of seats in the shard that has the new seats. The new seats are pinned, so that no other buyer can take them.
     /// Seats that the moved tickets already occupy are not pinned.
-    pub(crate) fn prepare_sale(
-        &mut self,
-        hold: &HoldLeg,
-        given_back: &[(LegKey, SeatMask)],
-        now: Timestamp,
-    ) -> Answer {
+    pub(crate) fn prepare_sale(&mut self, hold: &HoldLeg, given_back: &[(LegKey, SeatMask)], now: Timestamp) -> Answer {
         self.check_new_leg(hold)?;
         self.seats
             .check_move(hold.event, std::iter::once(&hold.want), given_back)?;
@@ -35,8 +30,7 @@ impl Ledger {
             self.version,
         )?;
         if let Some(leg) = self.seats.leg(hold.leg) {
-            self.seats
-                .pin(hold.leg, leg.generation, now, &mut self.due)?;
+            self.seats.pin(hold.leg, leg.generation, now, &mut self.due)?;
         }
         Ok(Grant {
             legs: vec![held],
@@ -45,13 +39,7 @@ impl Ledger {
         })
     }
 
-    pub(crate) fn complete_sale(
-        &mut self,
-        hold: &HoldLeg,
-        moved: &[HeldTicket],
-        grant: &Grant,
-        now: Timestamp,
-    ) {
+    pub(crate) fn complete_sale(&mut self, hold: &HoldLeg, moved: &[HeldTicket], grant: &Grant, now: Timestamp) {
         self.void_resold(&grant.refunds, now);
         // Going on would leave a paid order without its seats.
         let sold = self
@@ -62,26 +50,11 @@ impl Ledger {
         }
     }
 
-    fn sell_granted(
-        &mut self,
-        hold: &HoldLeg,
-        grant: &Grant,
-        now: Timestamp,
-    ) -> Result<Vec<TicketId>, Rejection> {
+    fn sell_granted(&mut self, hold: &HoldLeg, grant: &Grant, now: Timestamp) -> Result<Vec<TicketId>, Rejection> {
         let (seats, due) = (&mut self.seats, &mut self.due);
-        if let Some(held) = grant
-            .legs
-            .first()
-            .filter(|it| !seats.has_granted(hold.leg, it))
-        {
+        if let Some(held) = grant.legs.first().filter(|it| !seats.has_granted(hold.leg, it)) {
             seats.undo_hold(hold.leg, now, due);
-            seats.hold_promised(
-                &for_a_moment(hold, now),
-                held.generation,
-                now,
-                due,
-                self.version,
-            )?;
+            seats.hold_promised(&for_a_moment(hold, now), held.generation, now, due, self.version)?;
             seats.pin(hold.leg, held.generation, now, due)?;
         }
         seats.sell(hold.leg, now, &mut self.tickets, due)

@@ -41,11 +41,7 @@ impl Ledger {
         let steps = groups
             .into_iter()
             .map(|(shard, tickets)| (shard, Step::Tickets { tickets, change }));
-        Ok(self
-            .ask(steps)?
-            .into_iter()
-            .flat_map(|grant| grant.tickets)
-            .collect())
+        Ok(self.ask(steps)?.into_iter().flat_map(|grant| grant.tickets).collect())
     }
 
     /// Prepares [`Step::Tickets`]: checks that this shard's tickets can be returned, moved or transferred.
@@ -57,16 +53,10 @@ impl Ledger {
             TicketChange::Accept { to } => self.tickets_to_accept(ids, to),
             TicketChange::Give { from, to } => self.tickets_to_give(ids, from, to),
         }?;
-        if tickets
-            .iter()
-            .any(|it| self.archive.is_sealed(it.section.event))
-        {
+        if tickets.iter().any(|it| self.archive.is_sealed(it.section.event)) {
             return Err(Rejection::EventSealed);
         }
-        let tickets: Vec<_> = tickets
-            .iter()
-            .filter_map(|it| self.held_ticket(it.id))
-            .collect();
+        let tickets: Vec<_> = tickets.iter().filter_map(|it| self.held_ticket(it.id)).collect();
         self.recount_recipient(&tickets, change);
         Ok(Grant {
             tickets,
@@ -74,15 +64,9 @@ impl Ledger {
         })
     }
 
-    pub(crate) fn unused_tickets(
-        &self,
-        ids: &[TicketId],
-        holder: Option<BuyerId>,
-    ) -> Result<Vec<Ticket>, Rejection> {
+    pub(crate) fn unused_tickets(&self, ids: &[TicketId], holder: Option<BuyerId>) -> Result<Vec<Ticket>, Rejection> {
         let unused = |id: &TicketId| match self.valid_ticket(*id)? {
-            ticket if holder.is_some_and(|it| it != ticket.buyer) => {
-                Err(Rejection::TicketNotOfHolder)
-            }
+            ticket if holder.is_some_and(|it| it != ticket.buyer) => Err(Rejection::TicketNotOfHolder),
             _ if self.is_used(*id) => Err(Rejection::TicketUsed),
             ticket => Ok(ticket),
         };
@@ -90,20 +74,14 @@ impl Ledger {
     }
 
     /// Carries out [`Step::Tickets`]: voids the prepared tickets, or gives them their new holder.
-    pub(crate) fn change_tickets(
-        &mut self,
-        tickets: &[HeldTicket],
-        change: TicketChange,
-        now: Timestamp,
-    ) {
+    pub(crate) fn change_tickets(&mut self, tickets: &[HeldTicket], change: TicketChange, now: Timestamp) {
         self.recount_recipient(tickets, change);
         for HeldTicket { id, .. } in tickets {
             match change {
                 TicketChange::Return { .. } => self.void_ticket(*id, now),
                 TicketChange::Move => {
                     self.void_ticket(*id, now);
-                    self.tickets
-                        .set_ownership(*id, Ownership::default(), &mut self.due);
+                    self.tickets.set_ownership(*id, Ownership::default(), &mut self.due);
                 }
                 TicketChange::Accept { to } | TicketChange::Give { to, .. } => {
                     // The organizer can refund a ticket at any time.

@@ -56,8 +56,7 @@ impl Ledger {
                 let price = if order.home() == self.shard {
                     self.check_seller(order, id)?
                 } else {
-                    self.ask_one(order.home(), Step::List { order, ticket: id })?
-                        .price
+                    self.ask_one(order.home(), Step::List { order, ticket: id })?.price
                 };
                 if terms.kept_share != resale.kept_share {
                     let price = price - kept_part(price, terms.kept_share);
@@ -82,8 +81,7 @@ impl Ledger {
 
     /// Ends a ticket's resale listing, so that its seat is no longer for sale. Returns `false` if another order holds the seat.
     fn take_off_sale(&mut self, ticket: &Ticket, now: Timestamp) -> bool {
-        self.seats
-            .take_off_sale(ticket, self.version, now, &mut self.due)
+        self.seats.take_off_sale(ticket, self.version, now, &mut self.due)
     }
 
     /// The resale terms that would apply if this ticket were listed for resale until `until`. `None` if the ticket cannot be listed, is
@@ -98,12 +96,7 @@ impl Ledger {
 
     /// The refund that the seller would get if the ticket `id` were resold. The ticket's order must be in this shard. `None` if the order
     /// does not allow a resale.
-    pub fn refund_if_resold(
-        &self,
-        order: OrderId,
-        id: TicketId,
-        terms: ReturnTerms,
-    ) -> Option<Returned> {
+    pub fn refund_if_resold(&self, order: OrderId, id: TicketId, terms: ReturnTerms) -> Option<Returned> {
         self.check_seller(order, id).ok()?;
         let order = self.orders.get(&order)?;
         let (leg, ordinal) = order.place_of(id)?;
@@ -117,9 +110,7 @@ impl Ledger {
     /// earlier in `ids` use up that number first.
     pub fn first_being_bought(&self, ids: &[TicketId]) -> Option<Ticket> {
         let tickets = ids.iter().filter_map(|id| self.tickets().get(*id));
-        let on_sale: Vec<Ticket> = tickets
-            .filter(|ticket| self.seats.is_on_sale(ticket))
-            .collect();
+        let on_sale: Vec<Ticket> = tickets.filter(|ticket| self.seats.is_on_sale(ticket)).collect();
         let is_taken = |(number, ticket): &(usize, &Ticket)| match ticket.seat {
             Some(seat) => self.seats.leg_of_seat(ticket.section, seat).is_some(),
             None => {
@@ -127,16 +118,11 @@ impl Ledger {
                     .iter()
                     .filter(|other| other.section == ticket.section);
                 let section = self.seats.section(ticket.section);
-                let removable =
-                    section.map_or(0, |it| self.seats.removable_listings(it, self.version));
+                let removable = section.map_or(0, |it| self.seats.removable_listings(it, self.version));
                 removable as usize <= before.count()
             }
         };
-        on_sale
-            .iter()
-            .enumerate()
-            .find(is_taken)
-            .map(|(_, ticket)| *ticket)
+        on_sale.iter().enumerate().find(is_taken).map(|(_, ticket)| *ticket)
     }
 
     /// Number of seats of an unpaid order that come from resale listings in this shard.
@@ -148,8 +134,7 @@ impl Ledger {
         let resold = order.held_legs().into_iter().filter_map(|leg| {
             let section = leg.section;
             let key = SectionKey { event, section };
-            self.seats
-                .resold_by(key, &leg.seats, Pins::Unsold, Some(order.id))
+            self.seats.resold_by(key, &leg.seats, Pins::Unsold, Some(order.id))
         });
         resold.map(|resold| resold.count as u8).sum()
     }
@@ -191,18 +176,13 @@ impl Ledger {
 
     /// Checks that the seller's order, whose home is this shard, allows `ticket` to be listed for resale. Returns the ticket's price.
     fn check_seller(&self, order: OrderId, ticket: TicketId) -> Result<Money, Rejection> {
-        let order = self
-            .orders
-            .get(&order)
-            .ok_or(Rejection::TicketNotOfHolder)?;
+        let order = self.orders.get(&order).ok_or(Rejection::TicketNotOfHolder)?;
         if self.bears_loss(order) {
             return Err(Rejection::ReturnsEnded);
         }
         self.check_not_suspended(order.id)?;
         self.check_payment_numbers(order)?;
-        Ok(order
-            .ticket_price(ticket)
-            .map_or(Money::ZERO, |seat| seat.price))
+        Ok(order.ticket_price(ticket).map_or(Money::ZERO, |seat| seat.price))
     }
 
     /// Prepares [`Step::List`]: checks that a paid order allows one of its tickets to be listed for resale. Returns the ticket's price to

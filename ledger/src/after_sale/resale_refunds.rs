@@ -39,16 +39,10 @@ impl PlannedRefunds {
     ///
     /// # Errors
     /// `RefundsMax` if even the combined refunds exceed the limit.
-    pub(crate) fn dry_run(
-        mut self,
-        ledger: &Ledger,
-        now: Timestamp,
-    ) -> Result<CheckedRefunds, Rejection> {
+    pub(crate) fn dry_run(mut self, ledger: &Ledger, now: Timestamp) -> Result<CheckedRefunds, Rejection> {
         let dry_run = |refunds: &[ResaleRefund]| {
             let mut copy = ledger.dry_run_copy(refunds.iter().map(|refund| refund.order));
-            refunds
-                .iter()
-                .try_for_each(|refund| copy.refund_resold(refund, now))
+            refunds.iter().try_for_each(|refund| copy.refund_resold(refund, now))
         };
         if !self.own.is_empty() && dry_run(&self.own).is_err() {
             self.own = combined(self.own);
@@ -62,9 +56,10 @@ impl Ledger {
     /// Whether the seats of `leg`, which is in this shard, may include seats that are listed for resale. Selling the leg would then void
     /// the tickets of the people who listed them.
     pub(crate) fn may_buy_listed(&self, leg: LegKey) -> bool {
-        let leg = self.seats.leg(leg).filter(|it| {
-            (it.claimed > 0 || !self.seats.has_none_on_sale()) && self.is_spread(it.event)
-        });
+        let leg = self
+            .seats
+            .leg(leg)
+            .filter(|it| (it.claimed > 0 || !self.seats.has_none_on_sale()) && self.is_spread(it.event));
         leg.is_some_and(|leg| {
             let key = SectionKey {
                 event: leg.event,
@@ -75,9 +70,7 @@ impl Ledger {
                     let resold = self.seats.resold_by(key, &leg.seats, Pins::Sold, None);
                     resold.is_some()
                 }
-                LegSeats::Standing(_) => {
-                    leg.claimed > 0 || self.seats.seats_on_sale(key).next().is_some()
-                }
+                LegSeats::Standing(_) => leg.claimed > 0 || self.seats.seats_on_sale(key).next().is_some(),
             }
         })
     }
@@ -104,18 +97,12 @@ impl Ledger {
                 &[],
             );
         }
-        let steps = legs
-            .filter(|_| order.has_listed_seats())
-            .map(|(leg, part)| {
-                let leg = LegKey { order: id, leg };
-                (part.shard, Step::BuyListed { leg })
-            });
+        let steps = legs.filter(|_| order.has_listed_seats()).map(|(leg, part)| {
+            let leg = LegKey { order: id, leg };
+            (part.shard, Step::BuyListed { leg })
+        });
         let steps: Vec<_> = steps.collect();
-        Ok(self
-            .ask(steps)?
-            .into_iter()
-            .flat_map(|grant| grant.refunds)
-            .collect())
+        Ok(self.ask(steps)?.into_iter().flat_map(|grant| grant.refunds).collect())
     }
 
     /// Prepares [`Step::BuyListed`] for an order that is being paid. Finds the seats in the order's `leg` that are listed for resale, and
@@ -175,20 +162,16 @@ impl Ledger {
         if self.seats.has_none_on_sale() {
             return Ok(all);
         }
-        let pins = if self.is_spread(event) {
-            pins
-        } else {
-            Pins::Unsold
-        };
+        let pins = if self.is_spread(event) { pins } else { Pins::Unsold };
         let is_given_back = |ticket: &mut Ticket| {
             given_back
                 .iter()
                 .any(|(leg, seats)| *leg == ticket.leg_key() && seats.contains(ticket.ordinal))
         };
         for (section, seats) in seats {
-            let Some(mut resold) =
-                self.seats
-                    .resold_by(SectionKey { event, section }, &seats, pins, holder)
+            let Some(mut resold) = self
+                .seats
+                .resold_by(SectionKey { event, section }, &seats, pins, holder)
             else {
                 continue;
             };
@@ -209,15 +192,11 @@ impl Ledger {
     }
 
     fn can_void(&self, ticket: &Ticket) -> bool {
-        let is_refundable = |order: &Order| {
-            order.state() == OrderState::Paid && self.check_payment_numbers(order).is_ok()
-        };
+        let is_refundable =
+            |order: &Order| order.state() == OrderState::Paid && self.check_payment_numbers(order).is_ok();
         // Another home shard checks its order when it prepares the refund.
-        let is_refundable = ticket.order.home() != self.shard
-            || self.order(ticket.order).is_some_and(is_refundable);
-        is_refundable
-            && !self.is_used(ticket.id)
-            && !self.transactions.is_locked(Lock::Ticket(ticket.id))
+        let is_refundable = ticket.order.home() != self.shard || self.order(ticket.order).is_some_and(is_refundable);
+        is_refundable && !self.is_used(ticket.id) && !self.transactions.is_locked(Lock::Ticket(ticket.id))
     }
 
     fn refund_of(&self, ticket: &Ticket) -> ResaleRefund {
@@ -231,27 +210,16 @@ impl Ledger {
 
     /// Prepares the refunds to the sellers of resale tickets. If a seller's order is in another shard, that shard is asked to prepare the
     /// refund. Returns all refunds, divided into those of this shard and those of other shards.
-    pub(crate) fn ask_sellers(
-        &mut self,
-        refunds: Vec<ResaleRefund>,
-    ) -> Result<PlannedRefunds, Rejection> {
+    pub(crate) fn ask_sellers(&mut self, refunds: Vec<ResaleRefund>) -> Result<PlannedRefunds, Rejection> {
         let planned = self.sort_refunds(refunds)?;
-        let others = planned
-            .others
-            .iter()
-            .map(|it| (it.order.home(), it.clone()));
+        let others = planned.others.iter().map(|it| (it.order.home(), it.clone()));
         let groups = by_shard(others, self.shard).into_iter();
         self.ask(groups.map(|(shard, refunds)| (shard, Step::Refund { refunds })))?;
         Ok(planned)
     }
 
-    pub(super) fn sort_refunds(
-        &self,
-        refunds: Vec<ResaleRefund>,
-    ) -> Result<PlannedRefunds, Rejection> {
-        let (mut own, others): (Vec<_>, _) = refunds
-            .into_iter()
-            .partition(|it| it.order.home() == self.shard);
+    pub(super) fn sort_refunds(&self, refunds: Vec<ResaleRefund>) -> Result<PlannedRefunds, Rejection> {
+        let (mut own, others): (Vec<_>, _) = refunds.into_iter().partition(|it| it.order.home() == self.shard);
         self.check_unlocked(own.iter().map(|it| Lock::Order(it.order)))?;
         // The shard of a ticket may not know yet that it was refunded or moved.
         own.retain(|refund| {
@@ -272,11 +240,7 @@ impl Ledger {
     }
 
     /// Voids tickets whose seats were just sold to another order, and begins their refunds.
-    pub(crate) fn apply_resale_refunds(
-        &mut self,
-        CheckedRefunds(refunds): CheckedRefunds,
-        now: Timestamp,
-    ) {
+    pub(crate) fn apply_resale_refunds(&mut self, CheckedRefunds(refunds): CheckedRefunds, now: Timestamp) {
         self.void_resold(&refunds.others, now);
         self.refund_sellers(&refunds.own, now);
     }
@@ -301,13 +265,8 @@ impl Ledger {
     }
 
     fn refund_resold(&mut self, refund: &ResaleRefund, now: Timestamp) -> Result<(), Rejection> {
-        self.refund_tickets_less_fee(
-            refund.order,
-            &refund.tickets,
-            Fee::share(refund.kept_share),
-            now,
-        )
-        .map(drop)
+        self.refund_tickets_less_fee(refund.order, &refund.tickets, Fee::share(refund.kept_share), now)
+            .map(drop)
     }
 }
 

@@ -52,14 +52,9 @@ impl Ledger {
             return self.payment_acceptance(id);
         };
         // For credit, the organizer keeps all of the money.
-        let fee = Fee::share(if terms.as_credit {
-            WHOLE
-        } else {
-            terms.kept_share
-        });
+        let fee = Fee::share(if terms.as_credit { WHOLE } else { terms.kept_share });
         if self.version >= version::RETURNS_REHEARSED {
-            self.dry_run_copy([id])
-                .refund_tickets_less_fee(id, tickets, fee, now)?;
+            self.dry_run_copy([id]).refund_tickets_less_fee(id, tickets, fee, now)?;
         }
         let valid: Vec<TicketId> = order.tickets().filter(|it| tickets.contains(it)).collect();
         self.ask_for_tickets(&valid, TicketChange::Return { holder })?;
@@ -100,8 +95,7 @@ impl Ledger {
         let due = self.stated_refund(order, places, terms);
         // The refund shown for each ticket deducts all that was refunded in advance, so several tickets together bring more than
         // their sum.
-        let has_advance =
-            self.version >= version::JOURNAL && self.refunded_in_advance(order).is_positive();
+        let has_advance = self.version >= version::JOURNAL && self.refunded_in_advance(order).is_positive();
         let is_more = has_advance && due.money > expected.money && due.credit == expected.credit;
         if due != expected && !is_more {
             let price = due.money + due.credit;
@@ -141,12 +135,7 @@ impl Ledger {
     ///
     /// The buyer may already have received a partial refund while keeping the tickets. From cluster version 5 on, that amount is deducted
     /// from a refund in money. If the buyer in the example has already received €20, the refund is €25.
-    pub(super) fn stated_refund(
-        &self,
-        order: &Order,
-        places: PlaceMask,
-        terms: ReturnTerms,
-    ) -> Returned {
+    pub(super) fn stated_refund(&self, order: &Order, places: PlaceMask, terms: ReturnTerms) -> Returned {
         let prices = order.prices_of(places).map(|seat| seat.price);
         let rest = prices.map(|price| price - kept_part(price, terms.kept_share));
         let (rest, credit): (Money, _) = (rest.sum(), order.credit_of(places, terms.kept_share));

@@ -98,11 +98,7 @@ impl Ledger {
     ///
     /// # Errors
     /// The rejection that [`Command::AcceptTickets`](crate::Command::AcceptTickets) would get.
-    pub fn tickets_to_accept(
-        &self,
-        ids: &[TicketId],
-        buyer: BuyerId,
-    ) -> Result<Vec<Ticket>, Rejection> {
+    pub fn tickets_to_accept(&self, ids: &[TicketId], buyer: BuyerId) -> Result<Vec<Ticket>, Rejection> {
         if ids.len() > usize::from(SEATS_PER_ORDER_MAX) {
             return Err(Rejection::Malformed);
         }
@@ -141,12 +137,7 @@ impl Ledger {
     ///
     /// # Errors
     /// The rejection of [`Command::GiveTickets`](crate::Command::GiveTickets).
-    pub fn tickets_to_give(
-        &self,
-        ids: &[TicketId],
-        from: BuyerId,
-        to: BuyerId,
-    ) -> Result<Vec<Ticket>, Rejection> {
+    pub fn tickets_to_give(&self, ids: &[TicketId], from: BuyerId, to: BuyerId) -> Result<Vec<Ticket>, Rejection> {
         let mut tickets: Vec<Ticket> = Vec::with_capacity(ids.len());
         for id in ids {
             let ticket = self.valid_ticket(*id)?;
@@ -214,11 +205,7 @@ impl Ledger {
 
     /// Checks that a ticket transfer keeps the recipient `buyer` within the purchase limit, when the `tickets` are stored in other shards.
     /// The buyer's ticket count already includes these tickets, because the other shards reported them when they prepared the transfer.
-    fn check_accepted_elsewhere(
-        &self,
-        tickets: &[HeldTicket],
-        buyer: BuyerId,
-    ) -> Result<(), Rejection> {
+    fn check_accepted_elsewhere(&self, tickets: &[HeldTicket], buyer: BuyerId) -> Result<(), Rejection> {
         let new = || tickets.iter().filter(|ticket| ticket.buyer != buyer);
         for event in new().map(|ticket| ticket.event) {
             let state = self.events.get(&event).ok_or(Rejection::EventUnknown)?;
@@ -242,12 +229,7 @@ impl Ledger {
 
     /// Checks that `buyer` stays within the purchase limit after receiving `ticket`. `others` are the tickets that the buyer receives
     /// earlier in the same command.
-    fn check_recipient_limit(
-        &self,
-        ticket: &Ticket,
-        buyer: BuyerId,
-        others: &[Ticket],
-    ) -> Result<(), Rejection> {
+    fn check_recipient_limit(&self, ticket: &Ticket, buyer: BuyerId, others: &[Ticket]) -> Result<(), Rejection> {
         if self.is_extra(ticket.section) {
             return Ok(());
         }

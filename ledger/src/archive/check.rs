@@ -17,10 +17,7 @@ pub const CHECK_STEPS: usize = COMPARISON + 1 + Ledger::INVARIANTS.len();
 /// Each function returns `None` if the parts are not the slice of the event.
 impl SliceCheck {
     /// Begins a slice with its first parts.
-    pub(super) fn begin<'a>(
-        event: EventId,
-        mut parts: impl Iterator<Item = &'a Part>,
-    ) -> Option<Self> {
+    pub(super) fn begin<'a>(event: EventId, mut parts: impl Iterator<Item = &'a Part>) -> Option<Self> {
         let Part::Head(head) = parts.next()? else {
             return None;
         };
@@ -78,10 +75,7 @@ impl SliceCheck {
                 true
             }
             // Equal numbers show that no entry belongs to another event, or was given twice.
-            COMPARISON => {
-                self.entries_found == self.entries_given
-                    && slice.seal_obstacle(event, true).is_none()
-            }
+            COMPARISON => self.entries_found == self.entries_given && slice.seal_obstacle(event, true).is_none(),
             done => Ledger::INVARIANTS
                 .get(done - COMPARISON - 1)
                 .is_none_or(|check| check(slice).is_ok()),

@@ -13,10 +13,7 @@ use crate::state::Ledger;
 impl Ledger {
     /// Refuses a command that could change an event which is sealed, that is, frozen while it is being archived.
     pub(crate) fn check_seals(&self, command: &Command) -> Result<(), Rejection> {
-        if self.archive.sealed().is_empty()
-            || self.repeats_plan(command)
-            || planted!(SealedEventChanges)
-        {
+        if self.archive.sealed().is_empty() || self.repeats_plan(command) || planted!(SealedEventChanges) {
             return Ok(());
         }
         let subjects = Subject::of_command(command).into_iter();

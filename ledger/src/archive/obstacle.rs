@@ -53,23 +53,14 @@ impl Ledger {
         });
 
         let seats = self.seats.counts(event);
-        let mut debtors = self
-            .orders_with_debts(event)
-            .filter_map(|id| self.order(id));
+        let mut debtors = self.orders_with_debts(event).filter_map(|id| self.order(id));
         let has_debts = debtors.any(|order| !self.debts_of(order).is_empty());
         let is_spread = plan.is_spread();
         let messages = self.outboxes.iter().flat_map(|(_, it)| it.messages());
-        let asked = self
-            .pending_transactions()
-            .flat_map(|it| &it.steps)
-            .map(|it| &it.step);
+        let asked = self.pending_transactions().flat_map(|it| &it.steps).map(|it| &it.step);
         let steps = asked.chain(self.prepared_steps().map(|it| &it.step));
-        let subjects = messages
-            .map(Subject::of_message)
-            .chain(steps.map(Subject::of_step));
-        let has_messages = subjects
-            .flatten()
-            .any(|it| self.may_concern(it, event, is_spread));
+        let subjects = messages.map(Subject::of_message).chain(steps.map(Subject::of_step));
+        let has_messages = subjects.flatten().any(|it| self.may_concern(it, event, is_spread));
         let mut suspended = self.open_suspensions().map(|(order, _)| order);
         let is_suspended = suspended.any(|it| self.event_of_any_order(it) == Some(event));
         let others = [
@@ -78,10 +69,7 @@ impl Ledger {
             has_debts.then_some(Obstacle::Debt),
             has_messages.then_some(Obstacle::Message),
         ];
-        orders
-            .chain(payments)
-            .chain(others.into_iter().flatten())
-            .min()
+        orders.chain(payments).chain(others.into_iter().flatten()).min()
     }
 
     /// Whether a pending message or transaction step may affect `event`, in which case the event cannot be archived yet. `subject` is the

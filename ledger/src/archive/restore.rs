@@ -22,11 +22,7 @@ impl Ledger {
         if piece.number >= count || !piece.parts.iter().all(Part::belongs_in_slice) {
             return Err(Rejection::Malformed);
         }
-        let staged = self
-            .archive
-            .staged
-            .get(&event)
-            .map_or(&[][..], Vec::as_slice);
+        let staged = self.archive.staged.get(&event).map_or(&[][..], Vec::as_slice);
         let usable = staged.iter().take_while(|it| it.count == count).count();
         if number > usable {
             let received = usable as u32;

@@ -118,9 +118,9 @@ tickets.chain([Self::Order(exchange.from), Self::Event(exchange.event)]).collect
     pub(crate) fn of_message(message: &Message) -> Option<Self> {
         Some(match message {
             Message::Hold(hold) => Self::Event(hold.event),
-            Message::Stock { event, .. }
-            | Message::ReportStock { event }
-            | Message::Count { event, .. } => Self::Event(*event),
+            Message::Stock { event, .. } | Message::ReportStock { event } | Message::Count { event, .. } => {
+                Self::Event(*event)
+            }
             Message::EndListing { ticket } => Self::Ticket(*ticket),
             Message::Prepare { step, .. } => return Self::of_step(step),
             Message::LegHeld { order, held } => Self::Leg(LegKey {

@@ -13,12 +13,7 @@ use crate::version;
 
 impl Ledger {
     /// Handles [`Command::LinkMailbox`](crate::Command::LinkMailbox).
-    pub(crate) fn link_mailbox(
-        &mut self,
-        event: EventId,
-        account: BuyerId,
-        mailbox: BuyerId,
-    ) -> Outcome {
+    pub(crate) fn link_mailbox(&mut self, event: EventId, account: BuyerId, mailbox: BuyerId) -> Outcome {
         if self.version < version::MAILBOXES {
             return Err(Rejection::VersionOld);
         }
@@ -78,9 +73,7 @@ impl Ledger {
             },
         };
         let others = self.other_accounts(event, own).into_iter();
-        others.fold(0, |sum, other| {
-            self.count(event, counter_of(other)).saturating_add(sum)
-        })
+        others.fold(0, |sum, other| self.count(event, counter_of(other)).saturating_add(sum))
     }
 
     fn linked_at(&self, event: EventId, id: BuyerId) -> impl Iterator<Item = BuyerId> {

@@ -120,10 +120,7 @@ impl Buyers {
     /// All buyers by event and id, sorted on each call.
     pub(crate) fn sorted(&self) -> Vec<(BuyerKey, Buyer)> {
         let Self { events, changed: _ } = self;
-        events
-            .keys()
-            .flat_map(|event| self.sorted_of(*event))
-            .collect()
+        events.keys().flat_map(|event| self.sorted_of(*event)).collect()
     }
 
     /// Returns the buyers of an event, sorted by id. Each call sorts them again.
@@ -180,12 +177,7 @@ impl Buyers {
     }
 
     /// Checks whether the buyer may take `seats` more.
-    pub(crate) fn check_allowance(
-        &self,
-        key: BuyerKey,
-        seats: u16,
-        max: u16,
-    ) -> Result<(), Rejection> {
+    pub(crate) fn check_allowance(&self, key: BuyerKey, seats: u16, max: u16) -> Result<(), Rejection> {
         let left = max.saturating_sub(self.get(key).seats);
         if seats > left {
             probes::reached(probes::Mark::AllowanceRefused);

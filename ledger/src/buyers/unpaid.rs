@@ -70,14 +70,7 @@ impl Hash for Unpaid {
 
 impl Unpaid {
     /// Counts an unpaid order that has held `seats` for `held_ms`. Returns `true` if it starts a cooldown.
-    fn add(
-        &mut self,
-        seats: u16,
-        held_ms: u64,
-        full_holds_max: u64,
-        rules: &EventRules,
-        now: Timestamp,
-    ) -> bool {
+    fn add(&mut self, seats: u16, held_ms: u64, full_holds_max: u64, rules: &EventRules, now: Timestamp) -> bool {
         self.orders = self.orders.saturating_add(1);
         self.seat_ms += u64::from(seats) * held_ms;
         // A buyer who may have many seats, such as an agency, may also hold many.
@@ -142,11 +135,7 @@ impl UnpaidOrders {
 
     /// Adjusts the ends of the buyers' cooldowns after a reset of the clock.
     pub(crate) fn rewind(&mut self, rewind: Rewind, sealed: &BTreeSet<EventId>) {
-        for (_, unpaid) in self
-            .0
-            .iter_mut()
-            .filter(|(key, _)| !sealed.contains(&key.event))
-        {
+        for (_, unpaid) in self.0.iter_mut().filter(|(key, _)| !sealed.contains(&key.event)) {
             unpaid.paused_until = rewind.keep_remaining(unpaid.paused_until);
         }
     }

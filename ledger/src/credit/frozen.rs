@@ -18,9 +18,7 @@ impl Ledger {
         }
         let charged_back = self.sum_of_parts(order, &[AttemptState::ChargedBack]);
         let of_valid_tickets = charged_back.min(self.refunded_in_advance(order));
-        let lost = self
-            .uncovered_disputes(order)
-            .saturating_add(of_valid_tickets);
+        let lost = self.uncovered_disputes(order).saturating_add(of_valid_tickets);
         // Credit that was withheld or withdrawn counts as a fee, so it does not cover the loss twice.
         let lost = lost.saturating_sub(self.retained_fees(order));
         granted.min(lost.saturating_add(self.unpaid_credit(order)))

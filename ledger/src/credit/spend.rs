@@ -80,10 +80,7 @@ impl Ledger {
         let balance = account.map_or(Money::ZERO, |account| self.balances.take(account));
         let had = balance.saturating_sub(frozen);
         let mut left = had;
-        for (_, seat) in (0..64)
-            .zip(&mut prices)
-            .filter(|(at, _)| !donations.contains(*at))
-        {
+        for (_, seat) in (0..64).zip(&mut prices).filter(|(at, _)| !donations.contains(*at)) {
             let due = seat.price + seat.credit;
             seat.credit = due.min(left);
             seat.price = due - seat.credit;
@@ -125,9 +122,7 @@ impl Ledger {
         let Some(order) = self.orders.get(&id).filter(|_| amount.is_positive()) else {
             return;
         };
-        let mut credit = order
-            .credit()
-            .unwrap_or(OrderCredit::spent(issuer, Money::ZERO));
+        let mut credit = order.credit().unwrap_or(OrderCredit::spent(issuer, Money::ZERO));
         // A dry run has no events.
         if let Some(account) = self.credit_account(order, credit.issuer) {
             self.balances.add(account, amount);
@@ -142,8 +137,7 @@ impl Ledger {
     /// ticket. The caller must have checked that the order has granted that much, and that the buyer's balance covers it.
     pub(crate) fn withdraw_credit(&mut self, id: OrderId, amount: Money) {
         let order = self.orders.get(&id);
-        let Some((order, mut credit)) = order.and_then(|order| Some((order, order.credit()?)))
-        else {
+        let Some((order, mut credit)) = order.and_then(|order| Some((order, order.credit()?))) else {
             return;
         };
         if let Some(account) = self.credit_account(order, credit.issuer) {
@@ -152,9 +146,7 @@ impl Ledger {
         }
         credit.granted = credit.granted.saturating_sub(amount);
         let order = self.orders.get_mut(&id).expect("it was found above");
-        order.set_credit(
-            Some(credit).filter(|it| it.spent.is_positive() || it.granted.is_positive()),
-        );
+        order.set_credit(Some(credit).filter(|it| it.spent.is_positive() || it.granted.is_positive()));
     }
 
     /// The store credit that the buyer got for returned tickets whose payment the organizer has lost since. Example: a €50 ticket was
@@ -181,18 +173,14 @@ impl Ledger {
     /// The buyer's store credit account into which credit was paid for this order, for example for returned tickets. `None` if the buyer
     /// has got no credit for the order.
     pub fn granted_to(&self, order: &Order) -> Option<Account> {
-        let credit = order
-            .credit()
-            .filter(|credit| credit.granted.is_positive())?;
+        let credit = order.credit().filter(|credit| credit.granted.is_positive())?;
         self.credit_account(order, credit.issuer)
     }
 
     /// The buyer's balance of store credit in this shard, with the organizer whose credit this order has spent or granted. It is 0 if the
     /// order has neither spent nor granted credit.
     pub(crate) fn credit_balance(&self, order: &Order) -> Money {
-        let account = order
-            .credit()
-            .and_then(|it| self.credit_account(order, it.issuer));
+        let account = order.credit().and_then(|it| self.credit_account(order, it.issuer));
         account.map_or(Money::ZERO, |account| self.balances.of(account))
     }
 

@@ -24,8 +24,7 @@ impl Ledger {
     /// Example: €50 of credit are to be given back, and the order has a chargeback of €30 that nothing else covers. The buyer gets €20.
     pub(crate) fn return_spent_credit(&mut self, id: OrderId, amount: Money) {
         let order = self.orders.get(&id);
-        let Some((order, mut credit)) = order.and_then(|order| Some((order, order.credit()?)))
-        else {
+        let Some((order, mut credit)) = order.and_then(|order| Some((order, order.credit()?))) else {
             return;
         };
         let due = amount.saturating_add(credit.withheld);

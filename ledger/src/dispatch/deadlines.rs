@@ -28,8 +28,6 @@ impl Ledger {
             }
         }
         swept += self.continue_refunds(now) + self.abort_overdue(now);
-        Ok(Acceptance::Ticked {
-            swept: swept as u32,
-        })
+        Ok(Acceptance::Ticked { swept: swept as u32 })
     }
 }

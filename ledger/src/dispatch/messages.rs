@@ -22,8 +22,7 @@ impl Ledger {
             Message::Sell { leg } => self.sell_leg(*leg, now),
             Message::Release { leg } => {
                 let (entropy, tickets) = (&self.entropy, &mut self.tickets);
-                self.seats
-                    .release(*leg, entropy, now, tickets, &mut self.due);
+                self.seats.release(*leg, entropy, now, tickets, &mut self.due);
             }
             Message::ReturnSeats { leg, seats } => {
                 self.seats
@@ -42,10 +41,7 @@ impl Ledger {
                 index,
                 answer,
             } => self.step_prepared(*transaction, *index, answer),
-            Message::Finish {
-                transaction,
-                committed,
-            } => self.finish_steps(from, *transaction, committed),
+            Message::Finish { transaction, committed } => self.finish_steps(from, *transaction, committed),
             Message::Count {
                 event,
                 counter,
@@ -60,9 +56,7 @@ impl Ledger {
             Message::LegPinned { leg } => self.leg_pinned(*leg, now),
             Message::PinRefused { leg } => self.pin_refused(*leg, now),
             Message::LegSold { leg, tickets } => self.leg_sold(*leg, tickets),
-            Message::ReportStock { event } => {
-                self.seats.report_stock_again(*event, now, &mut self.due)
-            }
+            Message::ReportStock { event } => self.seats.report_stock_again(*event, now, &mut self.due),
             // For the shard of a waiting room.
             Message::Stock {
                 event,

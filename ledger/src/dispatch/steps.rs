@@ -43,8 +43,7 @@ impl Ledger {
             }
             Step::Tickets { change, .. } => self.recount_recipient(&grant.tickets, *change),
             Step::Quota { event, limits, .. } => {
-                self.quotas
-                    .end_reservation(*event, limits, grant.quota, None);
+                self.quotas.end_reservation(*event, limits, grant.quota, None);
             }
             Step::Regroup { .. }
             | Step::BuyListed { .. }

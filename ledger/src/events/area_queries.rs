@@ -80,9 +80,7 @@ impl EventPlan {
         let (mut total, mut left, mut members) = (0u32, BTreeMap::new(), Vec::new());
         for (number, section) in (0..).map(SectionNo).zip(&self.sections) {
             let (counts, area) = (counts(number), section.area.as_deref());
-            let percent = area
-                .filter(|it| it.is_extra())
-                .map_or(percent, |_| ALL_PERCENT);
+            let percent = area.filter(|it| it.is_extra()).map_or(percent, |_| ALL_PERCENT);
             let pools = area.map_or(&[][..], |area| &area.pools);
             for pool in pools {
                 let share = share_of(pool.capacity, percent);
@@ -121,8 +119,7 @@ impl EventPlan {
     ) -> Stock {
         let is_left = |section| {
             let area = self.area(section);
-            is_counted(section)
-                && area.is_none_or(|it| it.is_public_admission() && now < it.ends_at)
+            is_counted(section) && area.is_none_or(|it| it.is_public_admission() && now < it.ends_at)
         };
         let is_open = |it| is_left(it) && self.area(it).is_none_or(|area| area.opens_at <= now);
         let available = self.places_left(&counts, percent, is_open);

@@ -31,11 +31,7 @@ impl EventPlan {
 impl Ledger {
     /// Replaces an event's sections with those of a newer plan. This function also validates the plan's rules, but leaves it to the caller
     /// to install them. An invalid plan therefore changes neither the sections nor the rules.
-    pub(super) fn correct_sections(
-        &mut self,
-        plan: &EventPlan,
-        now: Timestamp,
-    ) -> Result<(), Rejection> {
+    pub(super) fn correct_sections(&mut self, plan: &EventPlan, now: Timestamp) -> Result<(), Rejection> {
         let known = self.events.get(&plan.event);
         let known = &known.ok_or(Rejection::EventUnknown)?.plan;
         if self.version < version::SECTIONS_CORRECTED || plan.version == known.version {

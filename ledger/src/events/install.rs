@@ -49,21 +49,14 @@ impl Ledger {
         self.open_waiting_room(plan.event, now);
         self.follow_pauses(plan.event, now);
         if plan.has_areas() {
-            self.seats
-                .report_stock_again(plan.event, now, &mut self.due);
+            self.seats.report_stock_again(plan.event, now, &mut self.due);
         }
         self.request_stock(plan);
         self.schedule_phase_stock(plan.event, now);
         Ok(Acceptance::EventInstalled)
     }
 
-    pub(crate) fn set_rules(
-        &mut self,
-        event: EventId,
-        version: u64,
-        rules: &EventRules,
-        now: Timestamp,
-    ) -> Outcome {
+    pub(crate) fn set_rules(&mut self, event: EventId, version: u64, rules: &EventRules, now: Timestamp) -> Outcome {
         let known = self.events.get_mut(&event).ok_or(Rejection::EventUnknown)?;
         let plan = &mut known.plan;
         if version < plan.version {
@@ -76,10 +69,7 @@ impl Ledger {
                 Err(Rejection::EventExistsWithDifferentContent)
             };
         }
-        if !valid_rules(rules)
-            || !may_follow(&plan.rules, rules)
-            || !plan.may_have_tour(rules, false, self.version)
-        {
+        if !valid_rules(rules) || !may_follow(&plan.rules, rules) || !plan.may_have_tour(rules, false, self.version) {
             return Err(Rejection::EventInvalid);
         }
         plan.version = version;
@@ -87,16 +77,11 @@ impl Ledger {
         self.on_rules_changed(event, &before, rules);
         self.seats.set_rules(event, rules);
         // An event that joins a tour begins to report when its areas open and end.
-        if self
-            .events
-            .get(&event)
-            .is_some_and(|it| it.plan.has_areas())
-        {
+        if self.events.get(&event).is_some_and(|it| it.plan.has_areas()) {
             self.orders.index_buyers(event, true);
             self.seats.schedule_stock_report(event, now, &mut self.due);
         }
-        self.orders
-            .set_cancelled(event, rules.sale == Sale::Cancelled);
+        self.orders.set_cancelled(event, rules.sale == Sale::Cancelled);
         self.record_change(Change::RulesChanged { event, version });
         self.follow_pauses(event, now);
         self.schedule_waiting_room(event, now);

@@ -47,12 +47,7 @@ impl Ledger {
     /// (no limit) if `number` is 0, which stands for a sale without a phase, or if `want` requests extras.
     #[inline]
     pub(crate) fn ceiling(&self, night: EventId, number: u8, want: &Want) -> Result<u8, Rejection> {
-        let is_extra = |(section, _)| {
-            self.is_extra(SectionKey {
-                event: night,
-                section,
-            })
-        };
+        let is_extra = |(section, _)| self.is_extra(SectionKey { event: night, section });
         if number == 0 || want.named().is_some_and(is_extra) || probes::planted!(ShareExceeded) {
             return Ok(ALL_PERCENT);
         }

@@ -16,8 +16,8 @@ mod waiting_room;
 pub(crate) use area::share_of;
 pub use area::{Area, AreaKind, Audience, CapacityPool};
 pub use plan::{
-    AfterSale, BankTransferTerms, DrawRules, EventPlan, EventRules, Grid, Law, Layout, QueueRules,
-    ReturnTerms, Sale, SectionPlan,
+    AfterSale, BankTransferTerms, DrawRules, EventPlan, EventRules, Grid, Law, Layout, QueueRules, ReturnTerms, Sale,
+    SectionPlan,
 };
 pub(crate) use tour::Tours;
 pub use tour::{ALL_PERCENT, Ballot, NEVER, Phase, Tour};

@@ -57,8 +57,7 @@ impl Ledger {
     pub(super) fn next_pause_change(&self, phase: EventId, now: Timestamp) -> Option<Timestamp> {
         let ends_at = self.events.get(&phase)?.plan.rules.phase()?.ends_at;
         let on_sale = || self.nights_on_sale(phase, now);
-        if self.version < version::PAUSES_STOP_TURNS || on_sale().all(|it| it.sale != Sale::Paused)
-        {
+        if self.version < version::PAUSES_STOP_TURNS || on_sale().all(|it| it.sale != Sale::Paused) {
             return None;
         }
         let ends = on_sale().filter_map(|it| Some(it.tour.as_ref()?.sale_ends_at));
@@ -71,8 +70,7 @@ impl Ledger {
         };
         let is_running_phase = rules.phase().is_some() && !rules.has_phase_ended(now);
         let is_paused = rules.queue.is_some()
-            && (rules.sale == Sale::Paused
-                || is_running_phase && self.has_only_paused_nights(event, now));
+            && (rules.sale == Sale::Paused || is_running_phase && self.has_only_paused_nights(event, now));
         match (self.pause(event), is_paused) {
             (None, true) => {
                 self.pauses.insert(event, vec![Pause { since: now }]);

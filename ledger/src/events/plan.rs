@@ -119,19 +119,14 @@ impl EventRules {
     }
 
     pub fn voucher(&self, number: u16) -> Option<&Voucher> {
-        self.vouchers
-            .iter()
-            .find(|voucher| voucher.number == number)
+        self.vouchers.iter().find(|voucher| voucher.number == number)
     }
 
     /// The public randomness beacon from which queue positions are drawn, and the secret key for the participants' pseudonyms. `None` if
     /// the event has no waiting room, or if its draw uses an operator's secret instead of a beacon.
     pub fn public_draw(&self) -> Option<(Beacon, &[u8; 32])> {
         match &self.queue.as_ref()?.draw {
-            DrawRules::Public {
-                beacon,
-                pseudonym_key,
-            } => Some((*beacon, pseudonym_key)),
+            DrawRules::Public { beacon, pseudonym_key } => Some((*beacon, pseudonym_key)),
             DrawRules::Secret { .. } => None,
         }
     }
@@ -274,14 +269,8 @@ impl Hash for DrawRules {
     fn hash<H: Hasher>(&self, state: &mut H) {
         match self {
             // As earlier releases, whose replicas must have the same digest.
-            Self::Secret {
-                secret,
-                public_value,
-            } => (secret, public_value).hash(state),
-            Self::Public {
-                beacon,
-                pseudonym_key,
-            } => (beacon.name(), pseudonym_key).hash(state),
+            Self::Secret { secret, public_value } => (secret, public_value).hash(state),
+            Self::Public { beacon, pseudonym_key } => (beacon.name(), pseudonym_key).hash(state),
         }
     }
 }

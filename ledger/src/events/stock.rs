@@ -40,9 +40,7 @@ impl Ledger {
     /// Schedules a report of this shard's remaining tickets to the waiting room of each sale phase of an event's tour. Phases that have
     /// ended or are being archived get no report. Called after the event or its seats have changed.
     pub(crate) fn schedule_phase_stock(&mut self, event: EventId, now: Timestamp) {
-        let phases = self
-            .phases(event)
-            .filter(|it| !it.rules.has_phase_ended(now));
+        let phases = self.phases(event).filter(|it| !it.rules.has_phase_ended(now));
         let phases = phases.map(|it| it.event);
         let phases: Vec<_> = phases.filter(|it| !self.archive.is_sealed(*it)).collect();
         for phase in phases {

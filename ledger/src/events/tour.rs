@@ -65,10 +65,7 @@ pub struct Ballot {
 impl Tour {
     /// The tour membership of an event that becomes the first night of a new tour.
     pub fn beginning_with(night: &EventPlan) -> Self {
-        let sections = night
-            .sections
-            .iter()
-            .take(night.base_section_count().max(1));
+        let sections = night.sections.iter().take(night.base_section_count().max(1));
         Self {
             id: night.event,
             registrars: sections.map(|it| it.shard).collect(),
@@ -96,9 +93,7 @@ impl EventRules {
 
     /// The end of the last sale phase of this night's tour ([`Tour::phases_until`]); 0 without phases.
     pub fn phases_until(&self) -> Timestamp {
-        self.tour
-            .as_ref()
-            .map_or(Timestamp(0), |tour| tour.phases_until)
+        self.tour.as_ref().map_or(Timestamp(0), |tour| tour.phases_until)
     }
 
     /// Whether the event is a night that is closed, cancelled, or past the end of its sale.

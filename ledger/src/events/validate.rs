@@ -2,9 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{
-    ALL_PERCENT, DrawRules, EventPlan, EventRules, Grid, Layout, Phase, SectionPlan, Tour,
-};
+use super::{ALL_PERCENT, DrawRules, EventPlan, EventRules, Grid, Layout, Phase, SectionPlan, Tour};
 use crate::ids::SeatNo;
 use crate::limits::*;
 use crate::version;
@@ -24,9 +22,8 @@ pub(crate) fn valid_sections(plan: &EventPlan, version: u16) -> bool {
 fn valid_areas(plan: &EventPlan) -> bool {
     let (base, added) = plan.sections.split_at(plan.base_section_count());
     // Tours and registrars follow from the shards of the other sections.
-    let has_shard = |it: &SectionPlan| {
-        it.shard == plan.first_shard() || base.iter().any(|other| other.shard == it.shard)
-    };
+    let has_shard =
+        |it: &SectionPlan| it.shard == plan.first_shard() || base.iter().any(|other| other.shard == it.shard);
     let mut pools = BTreeMap::new();
     let is_valid = |section: &SectionPlan| {
         section.area.as_ref().is_none_or(|area| {
@@ -36,8 +33,7 @@ fn valid_areas(plan: &EventPlan) -> bool {
                 && area.pools.windows(2).all(|it| it[0].number < it[1].number)
                 && area.pools.iter().all(|pool| {
                     let own = (section.shard, pool.capacity, area.is_extra());
-                    *pools.entry(pool.number).or_insert(own) == own
-                        && pool.capacity <= STANDING_CAPACITY_MAX
+                    *pools.entry(pool.number).or_insert(own) == own && pool.capacity <= STANDING_CAPACITY_MAX
                 })
         })
     };
@@ -56,9 +52,7 @@ impl EventPlan {
         };
         let fixed = |it: &Tour| it.phase.map(|it| (it.number, it.ballot.is_some()));
         let is_member = match self.rules.tour.as_ref().filter(|_| !is_new) {
-            Some(old) => {
-                (old.id, &old.registrars, fixed(old)) == (tour.id, &tour.registrars, fixed(tour))
-            }
+            Some(old) => (old.id, &old.registrars, fixed(old)) == (tour.id, &tour.registrars, fixed(tour)),
             None if tour.id == self.event => {
                 tour.phase.is_none() && tour.registrars == Tour::beginning_with(self).registrars
             }
@@ -90,8 +84,7 @@ fn valid_section(section: &SectionPlan, version: u16) -> bool {
 fn valid_grid(grid: &Grid) -> bool {
     let cells = grid.cells();
     let listed = |seats: &[SeatNo]| {
-        seats.windows(2).all(|pair| pair[0] < pair[1])
-            && seats.last().is_none_or(|last| u32::from(last.0) < cells)
+        seats.windows(2).all(|pair| pair[0] < pair[1]) && seats.last().is_none_or(|last| u32::from(last.0) < cells)
     };
     (1..=SEATS_PER_SECTION_MAX).contains(&cells)
         && [&grid.blocked, &grid.accessible, &grid.absent]
@@ -113,9 +106,7 @@ pub(super) fn valid_rules(rules: &EventRules) -> bool {
         && rules.release_window_ms <= RELEASE_WINDOW_MS_MAX
         && rules.currency.iter().all(u8::is_ascii_uppercase)
         && match rules.queue.as_ref().map(|queue| &queue.draw) {
-            Some(DrawRules::Secret { public_value, .. }) => {
-                public_value.len() <= PUBLIC_VALUE_BYTES_MAX
-            }
+            Some(DrawRules::Secret { public_value, .. }) => public_value.len() <= PUBLIC_VALUE_BYTES_MAX,
             Some(DrawRules::Public { .. }) | None => true,
         }
         && valid_vouchers(&rules.vouchers)
@@ -133,9 +124,7 @@ fn valid_vouchers(vouchers: &[Voucher]) -> bool {
         code.max(voucher.name.len()) <= VOUCHER_TEXT_BYTES_MAX
     };
     vouchers.len() <= VOUCHERS_PER_EVENT_MAX
-        && vouchers
-            .windows(2)
-            .all(|pair| pair[0].number < pair[1].number)
+        && vouchers.windows(2).all(|pair| pair[0].number < pair[1].number)
         && vouchers.iter().all(is_valid)
         && seats.map(|kept| kept.seats.len()).sum::<usize>() <= VOUCHER_SEATS_MAX
 }

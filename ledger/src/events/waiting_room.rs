@@ -23,9 +23,7 @@ impl Ledger {
         mailboxes: &[Mailbox],
         now: Timestamp,
     ) -> Outcome {
-        self.join_room(event, now, |room, rules| {
-            room.join(rules, buyers, mailboxes, now)
-        })
+        self.join_room(event, now, |room, rules| room.join(rules, buyers, mailboxes, now))
     }
 
     pub(crate) fn join_unverified(
@@ -78,17 +76,11 @@ impl Ledger {
 
     /// Handles [`Command::RecordBallotMails`](crate::Command::RecordBallotMails): records which participants of a ballot need no further
     /// email about their result, because the email was sent or cannot be delivered.
-    pub(crate) fn record_ballot_mails(
-        &mut self,
-        event: EventId,
-        won: &[u32],
-        lost: &[u32],
-    ) -> Outcome {
+    pub(crate) fn record_ballot_mails(&mut self, event: EventId, won: &[u32], lost: &[u32]) -> Outcome {
         let state = self.events.get(&event).ok_or(Rejection::EventUnknown)?;
         let room = self.waiting_rooms.get_mut(&event);
         let room = room.filter(|_| state.plan.rules.ballot().is_some());
-        room.ok_or(Rejection::QueueNone)?
-            .finish_ballot_mails(won, lost)?;
+        room.ok_or(Rejection::QueueNone)?.finish_ballot_mails(won, lost)?;
         Ok(Acceptance::Acknowledged)
     }
 
@@ -98,19 +90,11 @@ impl Ledger {
         now: Timestamp,
         join: impl FnOnce(&mut WaitingRoom, &EventRules) -> Result<Vec<u64>, Rejection>,
     ) -> Outcome {
-        let rules = &self
-            .events
-            .get(&event)
-            .ok_or(Rejection::EventUnknown)?
-            .plan
-            .rules;
+        let rules = &self.events.get(&event).ok_or(Rejection::EventUnknown)?.plan.rules;
         if rules.queue.is_none() {
             return Err(Rejection::QueueNone);
         }
-        let room = self
-            .waiting_rooms
-            .get_mut(&event)
-            .ok_or(Rejection::WrongShard)?;
+        let room = self.waiting_rooms.get_mut(&event).ok_or(Rejection::WrongShard)?;
         let before = room.joined();
         let indexes = join(room, rules)?;
         let joined = room.joined();
@@ -123,18 +107,9 @@ impl Ledger {
 
     /// Handles [`Command::DrawQueue`](crate::Command::DrawQueue): draws the queue positions with the beacon's value, unless that
     /// has happened.
-    pub(crate) fn draw_queue(
-        &mut self,
-        event: EventId,
-        round: u64,
-        signature: &[u8],
-        now: Timestamp,
-    ) -> Outcome {
+    pub(crate) fn draw_queue(&mut self, event: EventId, round: u64, signature: &[u8], now: Timestamp) -> Outcome {
         let state = self.events.get(&event).ok_or(Rejection::EventUnknown)?;
-        let room = self
-            .waiting_rooms
-            .get_mut(&event)
-            .ok_or(Rejection::QueueNone)?;
+        let room = self.waiting_rooms.get_mut(&event).ok_or(Rejection::QueueNone)?;
         let was_drawn = room.draw().is_some();
         room.draw_with(&state.plan.rules, round, signature, now)?;
         if !was_drawn {
@@ -231,9 +206,7 @@ impl Ledger {
 
     /// Handles `Due::WaitingRoom`: closes the roster or admits buyers.
     pub(crate) fn waiting_room_due(&mut self, event: EventId, now: Timestamp) {
-        if let (Some(state), Some(room)) =
-            (self.events.get(&event), self.waiting_rooms.get_mut(&event))
-        {
+        if let (Some(state), Some(room)) = (self.events.get(&event), self.waiting_rooms.get_mut(&event)) {
             let (drawn, cursor) = (room.draw().is_some(), room.cursor());
             let people = room.step(&state.plan.rules, self.version, now);
             if people > 0 {
@@ -292,13 +265,7 @@ impl Ledger {
     }
 
     /// Tells an event's waiting room how many seats the shard `from` has left, and schedules the room's next admission accordingly.
-    pub(crate) fn update_stock(
-        &mut self,
-        from: ShardId,
-        event: EventId,
-        stock: Stock,
-        now: Timestamp,
-    ) {
+    pub(crate) fn update_stock(&mut self, from: ShardId, event: EventId, stock: Stock, now: Timestamp) {
         if let Some(room) = self.waiting_rooms.get_mut(&event) {
             room.update_stock(from, stock);
             self.schedule_waiting_room(event, now);
@@ -308,9 +275,7 @@ impl Ledger {
     /// Stores the time at which an event's waiting room next has work to do in the shard's index of deadlines. Must be called after every
     /// change that may affect that time.
     pub(crate) fn schedule_waiting_room(&mut self, event: EventId, now: Timestamp) {
-        let (Some(state), Some(room)) =
-            (self.events.get_mut(&event), self.waiting_rooms.get(&event))
-        else {
+        let (Some(state), Some(room)) = (self.events.get_mut(&event), self.waiting_rooms.get(&event)) else {
             return;
         };
         if let Some(at) = state.waiting_room_due {

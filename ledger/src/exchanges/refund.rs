@@ -51,13 +51,7 @@ impl Ledger {
     ///
     /// # Errors
     /// `NothingOwed` if the order was not paid online, or if the exchange has no money left.
-    pub(crate) fn refund_exchange(
-        &mut self,
-        id: OrderId,
-        new: OrderId,
-        amount: Money,
-        request: u64,
-    ) -> Outcome {
+    pub(crate) fn refund_exchange(&mut self, id: OrderId, new: OrderId, amount: Money, request: u64) -> Outcome {
         if self.version < version::REFUND_FACTS {
             return Err(Rejection::VersionOld);
         }
@@ -65,12 +59,7 @@ impl Ledger {
         if request == 0 {
             return Err(Rejection::OrderInvalid);
         }
-        if self
-            .postings_of_request(id, request)
-            .flows()
-            .next()
-            .is_some()
-        {
+        if self.postings_of_request(id, request).flows().next().is_some() {
             probes::reached(probes::Mark::RepeatedCommand);
             return self.payment_acceptance(id);
         }

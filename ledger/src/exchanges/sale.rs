@@ -23,11 +23,7 @@ const PRICE_MAX: Money = Money(1 << 53);
 impl Ledger {
     /// Handles [`Command::ExchangeTickets`](crate::Command::ExchangeTickets): voids tickets of one event, and opens a paid order
     /// for another one with their value.
-    pub(crate) fn exchange_tickets(
-        &mut self,
-        exchange: &ExchangeTickets,
-        now: Timestamp,
-    ) -> Outcome {
+    pub(crate) fn exchange_tickets(&mut self, exchange: &ExchangeTickets, now: Timestamp) -> Outcome {
         if self.is_repeated_exchange(exchange)? {
             probes::reached(probes::Mark::RepeatedCommand);
             return self.payment_acceptance(exchange.order);
@@ -65,10 +61,7 @@ impl Ledger {
     ///
     /// # Errors
     /// The rejection that the command would get.
-    pub fn check_exchange(
-        &self,
-        exchange: &ExchangeTickets,
-    ) -> Result<Vec<ResaleRefund>, Rejection> {
+    pub fn check_exchange(&self, exchange: &ExchangeTickets) -> Result<Vec<ResaleRefund>, Rejection> {
         if exchange.from.home() == self.shard {
             self.prepare_trade_in(exchange)?;
         }
@@ -76,11 +69,9 @@ impl Ledger {
         tickets.retain(|ticket| ticket.shard() == self.shard);
         self.check_unlocked(tickets.iter().copied().map(Lock::Ticket))?;
         self.unused_tickets(&tickets, Some(exchange.value.buyer))?;
-        self.seats
-            .check_unused(exchange.order, 0..exchange.legs.len())?;
+        self.seats.check_unused(exchange.order, 0..exchange.legs.len())?;
         let own = || exchange.legs.iter().filter(|leg| leg.shard == self.shard);
-        self.seats
-            .check_move(exchange.event, own().map(|leg| &leg.want), &[])?;
+        self.seats.check_move(exchange.event, own().map(|leg| &leg.want), &[])?;
         let seats = own().filter_map(|leg| leg.want.named());
         self.plan_resale_refunds(exchange.event, seats, Pins::Sold, &[])
     }
@@ -107,24 +98,13 @@ impl Ledger {
         if exchange.order.home() != self.shard || exchange.from.home().0 == 0 {
             return Err(Rejection::WrongShard);
         }
-        let plan = &self
-            .event(exchange.event)
-            .ok_or(Rejection::EventUnknown)?
-            .plan;
+        let plan = &self.event(exchange.event).ok_or(Rejection::EventUnknown)?.plan;
         if plan.rules.sale == Sale::Cancelled {
             return Err(Rejection::SaleClosed);
         }
         let seats = check_group_legs(plan, &exchange.legs)?;
-        let counts = [
-            exchange.tickets.len(),
-            exchange.types.len(),
-            exchange.prices.len(),
-        ];
-        let is_sold = |kind: &u8| {
-            plan.sections
-                .iter()
-                .any(|it| it.price_of_type(*kind).is_some())
-        };
+        let counts = [exchange.tickets.len(), exchange.types.len(), exchange.prices.len()];
+        let is_sold = |kind: &u8| plan.sections.iter().any(|it| it.price_of_type(*kind).is_some());
         let is_valid = counts == [usize::from(seats); 3]
             && exchange.types.iter().all(is_sold)
             && plan.extras_among(&exchange.legs) == 0
@@ -135,8 +115,7 @@ impl Ledger {
         if !is_valid {
             return Err(Rejection::OrderInvalid);
         }
-        self.buyers
-            .check_allowance(exchange.buyer_key(), seats, u16::MAX)
+        self.buyers.check_allowance(exchange.buyer_key(), seats, u16::MAX)
     }
 
     /// Asks other shards to lock the order whose tickets a buyer wants to exchange, and then to lock those tickets.
@@ -145,10 +124,7 @@ impl Ledger {
     /// ticket's shard, so an unverified id could send a request to a shard that does not exist.
     fn ask_for_trade_in(&mut self, exchange: &ExchangeTickets) -> Result<(), Rejection> {
         if exchange.from.home() != self.shard {
-            self.ask_one(
-                exchange.from.home(),
-                Step::TradeIn(Box::new(exchange.clone())),
-            )?;
+            self.ask_one(exchange.from.home(), Step::TradeIn(Box::new(exchange.clone())))?;
         }
         let change = TicketChange::Return {
             holder: Some(exchange.value.buyer),
@@ -159,19 +135,8 @@ impl Ledger {
             .map(drop)
     }
 
-    fn insert_exchange_order(
-        &mut self,
-        exchange: &ExchangeTickets,
-        held: &[HeldLeg],
-        now: Timestamp,
-    ) {
-        let mut order = Order::sold(
-            exchange.reference(),
-            &exchange.legs,
-            held,
-            now,
-            self.version,
-        );
+    fn insert_exchange_order(&mut self, exchange: &ExchangeTickets, held: &[HeldLeg], now: Timestamp) {
+        let mut order = Order::sold(exchange.reference(), &exchange.legs, held, now, self.version);
         let plan = self.event(exchange.event).map(|event| &event.plan);
         order.store_prices(exchange.seat_prices(plan, held, self.version));
         let spent = exchange.settlement().credit;
@@ -185,8 +150,7 @@ impl Ledger {
             at: now,
             loss: CarriedLoss::default(),
         });
-        self.buyers
-            .take(exchange.buyer_key(), order.seat_count(), None);
+        self.buyers.take(exchange.buyer_key(), order.seat_count(), None);
         self.orders.insert(order);
     }
 
@@ -199,10 +163,7 @@ impl Ledger {
             (settlement.carried, exchange_reference(exchange.value.way)),
             (settlement.surcharge, till.unwrap_or_default()),
         ];
-        for (amount, reference) in payments
-            .into_iter()
-            .filter(|(amount, _)| amount.is_positive())
-        {
+        for (amount, reference) in payments.into_iter().filter(|(amount, _)| amount.is_positive()) {
             self.record_surcharge(order.order, amount, &reference, PlaceMask::NONE, now);
         }
         if exchange.value.is_test && settlement.carried.is_positive() {
@@ -235,10 +196,7 @@ impl ExchangeTickets {
     /// The requests to hold the new order's seats, one for each leg. They have no deadline.
     fn holds(&self) -> Vec<HoldLeg> {
         let hold = |(leg, wanted): (u8, &LegWant)| HoldLeg {
-            leg: LegKey {
-                order: self.order,
-                leg,
-            },
+            leg: LegKey { order: self.order, leg },
             event: self.event,
             buyer: self.value.buyer,
             want: wanted.want.clone(),
@@ -254,16 +212,9 @@ impl ExchangeTickets {
     ///
     /// If the clerk charges less than the list price, the difference is stored as a discount. Example: €45 for a €50 seat gives a discount
     /// of €5.
-    fn seat_prices(
-        &self,
-        plan: Option<&EventPlan>,
-        held: &[HeldLeg],
-        version: u16,
-    ) -> Vec<SeatPrice> {
+    fn seat_prices(&self, plan: Option<&EventPlan>, held: &[HeldLeg], version: u16) -> Vec<SeatPrice> {
         let mut left = self.settlement().credit;
-        let free = self
-            .complimentary
-            .filter(|_| version >= version::LINE_TERMS);
+        let free = self.complimentary.filter(|_| version >= version::LINE_TERMS);
         let seat = |(place, ((ticket_type, due), section)): (usize, ((&u8, &Money), SectionNo))| {
             let full = plan.and_then(|plan| plan.section(section)?.price_of_type(*ticket_type));
             let credit = left.min(*due);

@@ -121,10 +121,7 @@ pub struct Settlement {
 
 impl ExchangeTickets {
     pub(super) fn price(&self) -> Money {
-        self.prices
-            .iter()
-            .copied()
-            .fold(Money::ZERO, Money::saturating_add)
+        self.prices.iter().copied().fold(Money::ZERO, Money::saturating_add)
     }
 
     pub fn settlement(&self) -> Settlement {

@@ -26,11 +26,7 @@ impl Ledger {
     ///
     /// # Errors
     /// A ticket is not valid, the buyer's bank has taken back money of the order, or the order's payment is suspended.
-    pub fn ticket_value(
-        &self,
-        id: OrderId,
-        tickets: &[TicketId],
-    ) -> Result<TicketValue, Rejection> {
+    pub fn ticket_value(&self, id: OrderId, tickets: &[TicketId]) -> Result<TicketValue, Rejection> {
         let order = self.paid_order(id)?;
         let places = valid_places(order, tickets)?;
         if self.bears_loss(order) {
@@ -60,9 +56,7 @@ impl Ledger {
     /// The box office payment method, such as cash, that all payments in `sources` have in common. `None` if they used different methods,
     /// or if any of them was not made at the box office.
     fn common_way(&self, sources: Vec<(AttemptKey, Money)>) -> Option<OfficeWay> {
-        let used = sources
-            .into_iter()
-            .filter(|(_, amount)| amount.is_positive());
+        let used = sources.into_iter().filter(|(_, amount)| amount.is_positive());
         let mut ways = used.map(|(key, _)| self.payments.get(key)?.office_way());
         let first = ways.next()??;
         ways.all(|way| way == Some(first)).then_some(first)
@@ -73,8 +67,7 @@ impl Ledger {
         self.check_unlocked([Lock::Order(exchange.from)])?;
         let after = self.check_trade_in(exchange)?;
         let free = after.payments.free_part_numbers(exchange.from);
-        let is_short = free < probes::limit(PART_NUMBERS_RESERVED, 1)
-            && after.paid_order(exchange.from)?.is_paid();
+        let is_short = free < probes::limit(PART_NUMBERS_RESERVED, 1) && after.paid_order(exchange.from)?.is_paid();
         if is_short && self.version >= version::REFUNDS_LIMITED {
             Err(Rejection::RefundsMax)
         } else {
@@ -134,17 +127,13 @@ impl Ledger {
             })?;
         }
         let clerk = exchange.pay_out.then_some(exchange.clerk);
-        self.with_payout(id, clerk, |ledger| {
-            ledger.refund_tickets(id, &exchange.tickets, now)
-        })?;
+        self.with_payout(id, clerk, |ledger| ledger.refund_tickets(id, &exchange.tickets, now))?;
         // The refund has granted all of the tickets' credit. The new order's share counts as spent there, and not here.
         self.withdraw_credit(id, settlement.credit);
         let order = self.orders.get_mut(&id).ok_or(Rejection::OrderUnknown)?;
         if let Some(mut credit) = order.credit() {
             credit.spent = credit.spent.saturating_sub(settlement.credit);
-            order.set_credit(
-                Some(credit).filter(|it| it.spent.is_positive() || it.granted.is_positive()),
-            );
+            order.set_credit(Some(credit).filter(|it| it.spent.is_positive() || it.granted.is_positive()));
         }
         self.vouchers.add_exchanged(order, places);
         order.add_exchange(ExchangeLink {

@@ -64,9 +64,8 @@ pub fn decide(
         };
         return (result, Effect::Nothing);
     }
-    let counts = |scan: &&RecordedScan| {
-        !scan.is_undone && scan.movement != Movement::Clash && scan.is_within(question.period)
-    };
+    let counts =
+        |scan: &&RecordedScan| !scan.is_undone && scan.movement != Movement::Clash && scan.is_within(question.period);
     let last = scans.iter().rfind(counts).map(|last| last.movement);
     if question.action == ScanAction::Exit {
         return match last {

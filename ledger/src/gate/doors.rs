@@ -29,11 +29,7 @@ pub struct EventDoors {
 
 impl Hash for EventDoors {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        let Self {
-            doors,
-            entries,
-            exits,
-        } = self;
+        let Self { doors, entries, exits } = self;
         (doors, entries).hash(state);
         // Replicas of earlier releases do not have this field, and must have the same digest.
         if !exits.is_empty() {

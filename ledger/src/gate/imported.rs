@@ -51,10 +51,7 @@ impl ImportedTickets {
     }
 
     /// Iterates over the imported tickets in the order of their event id and ticket id, beginning at the pair of ids `first`.
-    pub fn starting_at(
-        &self,
-        first: (EventId, TicketId),
-    ) -> impl Iterator<Item = &ImportedRecord> + '_ {
+    pub fn starting_at(&self, first: (EventId, TicketId)) -> impl Iterator<Item = &ImportedRecord> + '_ {
         self.records.range(first..).map(|(_, record)| record)
     }
 

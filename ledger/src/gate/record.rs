@@ -104,10 +104,7 @@ impl Ledger {
         // A precluded scan has admitted no visitor.
         if !matches!(effect, Effect::Preclude(_)) {
             if !is_extra {
-                let has_areas = self
-                    .events
-                    .get(&event)
-                    .is_some_and(|it| it.plan.has_areas());
+                let has_areas = self.events.get(&event).is_some_and(|it| it.plan.has_areas());
                 self.doors.count(event, &scan, has_areas);
             }
             self.record_change(Change::TicketScanned {

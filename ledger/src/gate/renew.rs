@@ -15,11 +15,7 @@ impl Ledger {
             return Err(Rejection::TicketUnknown);
         }
         let now = self.tickets.revision(id);
-        let revision = if now == from {
-            self.next_revision(id)?
-        } else {
-            now
-        };
+        let revision = if now == from { self.next_revision(id)? } else { now };
         if revision != now {
             self.tickets.set_revision(id, revision);
             self.record_change(Change::TicketRenewed {

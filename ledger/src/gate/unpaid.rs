@@ -11,16 +11,12 @@ use crate::state::Ledger;
 impl Ledger {
     /// Whether no money is left for an order's valid tickets, unless a clerk has given all of it back as goodwill.
     pub(crate) fn has_lost_its_money(&self, order: &Order) -> bool {
-        if !order.is_paid()
-            || order.amount().is_zero()
-            || self.payments.kept_of(order).is_positive()
-        {
+        if !order.is_paid() || order.amount().is_zero() || self.payments.kept_of(order).is_positive() {
             return false;
         }
         // A refund that the provider is repeating counts as made, and a person may have replaced it meanwhile.
         let mut suspensions = self.suspensions_of(order.id).iter();
-        let is_in_doubt =
-            suspensions.any(|it| it.is_open && it.cause == SuspensionCause::RefundFailed);
+        let is_in_doubt = suspensions.any(|it| it.is_open && it.cause == SuspensionCause::RefundFailed);
         let is_lost = |part: &Attempt| match part.state {
             AttemptState::ChargedBack => true,
             AttemptState::Refunded => {
@@ -43,9 +39,7 @@ impl Ledger {
         let is_unpaid = |ticket: &TicketId| {
             order.place_of(*ticket).is_some_and(|(leg, ordinal)| {
                 let place = order.place(leg, ordinal);
-                let price = order
-                    .price_at(place)
-                    .filter(|_| order.valid_places().contains(place));
+                let price = order.price_at(place).filter(|_| order.valid_places().contains(place));
                 price.is_some_and(|it| it.price.is_positive() && it.credit.is_zero())
             })
         };
@@ -54,9 +48,7 @@ impl Ledger {
 
     /// [`Self::unpaid_tickets`] for all of an event's orders in this shard. Only orders without money are visited.
     pub fn unpaid_tickets_of(&self, event: EventId) -> Vec<TicketId> {
-        let orders = self
-            .orders_without_money(event)
-            .filter_map(|id| self.order(id));
+        let orders = self.orders_without_money(event).filter_map(|id| self.order(id));
         orders.flat_map(|it| self.unpaid_tickets(it)).collect()
     }
 }

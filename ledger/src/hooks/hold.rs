@@ -14,11 +14,7 @@ impl Ledger {
     }
 
     /// Checks that a new order may replace the held order `earlier` and take over its seats.
-    pub(crate) fn check_replacement(
-        &self,
-        earlier: &Order,
-        open: &OpenOrder,
-    ) -> Result<(), Rejection> {
+    pub(crate) fn check_replacement(&self, earlier: &Order, open: &OpenOrder) -> Result<(), Rejection> {
         if earlier.is_by_bank_transfer() && open.office.is_none() {
             return Err(Rejection::OrderAwaitsTransfer);
         }
@@ -56,11 +52,7 @@ impl Ledger {
 
     /// Checks that giving an order to another buyer does not exceed the usage limit of the order's promo code for that buyer. Uses only the
     /// counts that this shard knows.
-    pub(crate) fn check_buyer_change(
-        &self,
-        order: &Order,
-        buyer: BuyerId,
-    ) -> Result<(), Rejection> {
+    pub(crate) fn check_buyer_change(&self, order: &Order, buyer: BuyerId) -> Result<(), Rejection> {
         let limit = self.shared_code_limit(order, buyer);
         match limit.map(|limit| self.quota_left(order.event, &[limit])) {
             Some(left) if left < order.voucher_tickets() => Err(Rejection::VoucherUsedUp { left }),
@@ -69,11 +61,7 @@ impl Ledger {
     }
 
     /// Checks the new buyer's promo code limit like [`Self::check_buyer_change`], but asks the shard that keeps the count.
-    pub(crate) fn confirm_buyer_change(
-        &mut self,
-        order: &Order,
-        buyer: BuyerId,
-    ) -> Result<(), Rejection> {
+    pub(crate) fn confirm_buyer_change(&mut self, order: &Order, buyer: BuyerId) -> Result<(), Rejection> {
         self.check_voucher_limit(order, order.voucher_tickets(), buyer)
     }
 

@@ -25,9 +25,7 @@ impl Privileges {
     pub(crate) fn unblocked(&self, want: &Want) -> Vec<SeatNo> {
         match (want, &self.office, &self.voucher) {
             (Want::Seats { seats, .. }, Some(_), _) => seats.as_slice().to_vec(),
-            (Want::Seats { section, seats }, _, Some(voucher)) => {
-                voucher.kept_of(*section, seats.as_slice())
-            }
+            (Want::Seats { section, seats }, _, Some(voucher)) => voucher.kept_of(*section, seats.as_slice()),
             _ => Vec::new(),
         }
     }
@@ -42,11 +40,7 @@ impl Privileges {
     /// - `Ok(false)`: a box office order is allowed without a further check, unless the event is cancelled.
     /// - `Ok(true)`: an order with a promo code before the sale opens is allowed if [`Self::check_presale`] also passes.
     /// - `Err(why)`: all other orders are rejected.
-    pub(crate) fn check_outside_sale(
-        &self,
-        plan: &EventPlan,
-        why: Rejection,
-    ) -> Result<bool, Rejection> {
+    pub(crate) fn check_outside_sale(&self, plan: &EventPlan, why: Rejection) -> Result<bool, Rejection> {
         match (&self.office, &self.voucher) {
             (Some(_), _) if plan.rules.sale != Sale::Cancelled => Ok(false),
             (None, Some(_)) if why == Rejection::SaleNotOpen => Ok(true),
@@ -68,12 +62,7 @@ impl Privileges {
     }
 
     /// Checks that the order's promo code grants presale access to all admission tickets in the order.
-    pub(crate) fn check_presale(
-        &self,
-        plan: &EventPlan,
-        open: &OpenOrder,
-        now: Timestamp,
-    ) -> Result<(), Rejection> {
+    pub(crate) fn check_presale(&self, plan: &EventPlan, open: &OpenOrder, now: Timestamp) -> Result<(), Rejection> {
         match &self.voucher {
             Some(voucher) if voucher.opens_early(plan, open, now)? => {
                 probes::reached(probes::Mark::BoughtEarly);
@@ -134,11 +123,7 @@ impl Ledger {
 
     /// Called before a new order holds its seats. Unblocks the requested seats that the order may take because it comes from the box office
     /// or has a promo code for them. Seats that the order then does not hold are blocked again at the end of the command.
-    pub(crate) fn before_seats_held(
-        &mut self,
-        open: &OpenOrder,
-        privileges: &Privileges,
-    ) -> Result<(), Rejection> {
+    pub(crate) fn before_seats_held(&mut self, open: &OpenOrder, privileges: &Privileges) -> Result<(), Rejection> {
         if privileges.office.is_some() {
             self.unblock_requested_seats(open.event, &open.legs);
         }

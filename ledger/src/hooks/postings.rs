@@ -16,13 +16,7 @@ impl Ledger {
     /// `invoiced` is the amount that the order's invoices must total after all corrections. `first` is the index of the first correction
     /// that the command has added. Example: if the invoice is for €100 and `invoiced` is €70, the corrections must add up to €30.
     /// `rise` is what the command has added to `invoiced`.
-    pub(crate) fn on_postings_appended(
-        &mut self,
-        id: OrderId,
-        first: usize,
-        invoiced: Money,
-        rise: Money,
-    ) {
+    pub(crate) fn on_postings_appended(&mut self, id: OrderId, first: usize, invoiced: Money, rise: Money) {
         self.settle_corrections(id, first, invoiced);
         self.reverse_corrections(id, invoiced, rise);
     }

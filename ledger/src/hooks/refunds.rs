@@ -92,8 +92,7 @@ impl Ledger {
             if ticket.shard() == self.shard {
                 self.end_resale(ticket);
             } else {
-                self.outboxes
-                    .send(ticket.shard(), Message::EndListing { ticket });
+                self.outboxes.send(ticket.shard(), Message::EndListing { ticket });
             }
         }
     }

@@ -19,8 +19,7 @@ impl Ledger {
     /// Called before this shard answers a request to pin a leg. Informs the order's home shard if the leg may contain resale tickets.
     pub(crate) fn on_pin_requested(&mut self, leg: LegKey) {
         if self.may_buy_listed(leg) {
-            self.outboxes
-                .send(leg.order.home(), Message::LegListed { leg });
+            self.outboxes.send(leg.order.home(), Message::LegListed { leg });
         }
     }
 
@@ -41,11 +40,7 @@ impl Ledger {
     ///
     /// # Errors
     /// A seat is listed for resale, and its ticket cannot be refunded any more, for example because it was used.
-    pub(crate) fn prepare_commit(
-        &mut self,
-        id: OrderId,
-        now: Timestamp,
-    ) -> Result<PreparedCommit, Rejection> {
+    pub(crate) fn prepare_commit(&mut self, id: OrderId, now: Timestamp) -> Result<PreparedCommit, Rejection> {
         let refunds = self.resold_to(id)?;
         let resale_refunds = self.ask_sellers(refunds)?.dry_run(self, now)?;
         Ok(PreparedCommit { resale_refunds })

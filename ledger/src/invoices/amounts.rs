@@ -123,10 +123,7 @@ impl Ledger {
         let Some((invoice, order)) = order.and_then(|order| Some((order.invoice()?, order))) else {
             return;
         };
-        let (totals, mut left) = (
-            invoice.remainders(order, 0),
-            invoice.remainders(order, usize::MAX),
-        );
+        let (totals, mut left) = (invoice.remainders(order, 0), invoice.remainders(order, usize::MAX));
         let mut missing = invoiced.saturating_sub(left.iter().sum()).min(rise);
         let mut corrections = order.corrections().to_vec();
         let earlier = invoice.corrections.iter().rev();

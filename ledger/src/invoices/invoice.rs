@@ -156,9 +156,7 @@ impl Invoice {
     pub fn invoice_numbers(&self) -> impl Iterator<Item = Issued> + '_ {
         let further = self.further.iter().map(|further| further.issued);
         let replacements = self.reissues.iter().map(|reissue| reissue.replacement);
-        std::iter::once(self.issued)
-            .chain(further)
-            .chain(replacements)
+        std::iter::once(self.issued).chain(further).chain(replacements)
     }
 
     /// The numbers and issue times of all of an order's corrections (credit notes), including cancellations of invoices, in no particular
@@ -219,11 +217,7 @@ impl Default for EventSeries {
 
 impl EventSeries {
     pub(super) fn of(&mut self, is_test: bool) -> &mut InvoiceSeries {
-        if is_test {
-            &mut self.test
-        } else {
-            &mut self.real
-        }
+        if is_test { &mut self.test } else { &mut self.real }
     }
 }
 

@@ -24,11 +24,7 @@ impl Order {
     pub fn invoice(&self) -> Option<Invoice> {
         let mut invoice = self.save_invoice();
         let seats: u32 = self.legs.iter().map(|leg| u32::from(leg.count())).sum();
-        let all = PlaceMask(
-            u64::MAX
-                .checked_shr(64u32.saturating_sub(seats))
-                .unwrap_or(0),
-        );
+        let all = PlaceMask(u64::MAX.checked_shr(64u32.saturating_sub(seats)).unwrap_or(0));
         let before = invoice.corrections.iter();
         let before: PlaceMask = before.map(|correction| correction.seats).collect();
         for correction in &mut invoice.corrections {
@@ -44,8 +40,7 @@ impl Order {
     pub(crate) fn has_unsettled_correction(&self) -> bool {
         self.invoice().is_some_and(|invoice| {
             let mut corrections = invoice.corrections.iter();
-            corrections
-                .any(|it| !it.issued.exists() && invoice.corrected(self, it).amount.is_positive())
+            corrections.any(|it| !it.issued.exists() && invoice.corrected(self, it).amount.is_positive())
         })
     }
 }
@@ -58,10 +53,7 @@ impl Ledger {
         let Some(order) = self.orders.get_mut(&id) else {
             return;
         };
-        if self.version < version::INVOICES_NUMBERED
-            || order.amount().is_zero()
-            || order.invoice_issued().exists()
-        {
+        if self.version < version::INVOICES_NUMBERED || order.amount().is_zero() || order.invoice_issued().exists() {
             return;
         }
         let event = self.events.get(&order.event);
@@ -76,12 +68,7 @@ impl Ledger {
     /// `None` selects all remaining tickets of the order. Tickets that cost nothing need no correction.
     ///
     /// `kept_share` is the part of the price that the organizer keeps as a fee, in hundredths of a percent; see [`Correction::kept_share`].
-    pub(crate) fn correct_invoice(
-        &mut self,
-        id: OrderId,
-        places: Option<PlaceMask>,
-        kept_share: u16,
-    ) {
+    pub(crate) fn correct_invoice(&mut self, id: OrderId, places: Option<PlaceMask>, kept_share: u16) {
         let now = self.clock.now;
         let Some(order) = self.orders.get_mut(&id) else {
             return;

@@ -24,10 +24,7 @@ impl Ledger {
         let now = self.clock.now;
         let series = self.invoice_counts.entry(order.event).or_default();
         let series = series.of(invoice.issued.is_test());
-        for (number, _) in (0..=u8::MAX)
-            .zip(left)
-            .filter(|(_, left)| left.is_positive())
-        {
+        for (number, _) in (0..=u8::MAX).zip(left).filter(|(_, left)| left.is_positive()) {
             invoice.reissues.push(Reissue {
                 invoice: number,
                 recipient,

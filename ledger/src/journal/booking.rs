@@ -44,12 +44,12 @@ impl Ledger {
             number: attempt.number,
             amount: attempt.amount,
             state: match attempt.state {
-                AttemptState::Refunding
-                | AttemptState::RefundAccepted
-                | AttemptState::RefundSuspended => match attempt.refund_failures() {
-                    0 => AttemptState::Refunding,
-                    _ => AttemptState::RefundFailed,
-                },
+                AttemptState::Refunding | AttemptState::RefundAccepted | AttemptState::RefundSuspended => {
+                    match attempt.refund_failures() {
+                        0 => AttemptState::Refunding,
+                        _ => AttemptState::RefundFailed,
+                    }
+                }
                 state => state,
             },
             reference: attempt.reference.clone(),
@@ -59,12 +59,7 @@ impl Ledger {
 
     /// Writes a paid order to the change feed after a change. Before the change, the order had `earlier_postings` postings and the payments
     /// `before`.
-    pub(super) fn report_booking(
-        &mut self,
-        id: OrderId,
-        earlier_postings: usize,
-        before: &[BookedPayment],
-    ) {
+    pub(super) fn report_booking(&mut self, id: OrderId, earlier_postings: usize, before: &[BookedPayment]) {
         let order = self.orders.get(&id);
         let Some(order) = order.filter(|_| self.version >= version::BOOKINGS) else {
             return;
@@ -76,9 +71,7 @@ impl Ledger {
         let order = booking.order;
         let credit: i128 = booking.postings.iter().map(credit_added).sum();
         let has_failed = |payment: &&BookedPayment| {
-            let is_same = |known: &BookedPayment| {
-                (known.number, known.state) == (payment.number, payment.state)
-            };
+            let is_same = |known: &BookedPayment| (known.number, known.state) == (payment.number, payment.state);
             payment.state == AttemptState::RefundFailed && !before.iter().any(is_same)
         };
         let failed = booking.payments.iter().filter(has_failed);
@@ -105,9 +98,7 @@ fn booked_items(order: &Order) -> Vec<BookedItem> {
                 ticket,
                 section: leg.section,
                 seat: match &leg.seats {
-                    LegSeats::Numbered(seats) => {
-                        seats.as_slice().get(usize::from(ordinal)).copied()
-                    }
+                    LegSeats::Numbered(seats) => seats.as_slice().get(usize::from(ordinal)).copied(),
                     LegSeats::Standing(_) => None,
                 },
                 price,

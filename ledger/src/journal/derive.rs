@@ -40,13 +40,7 @@ impl Occasion {
 impl Flow {
     /// Builds a journal posting of `amount` minor units, with the posting kind and the two accounts that `self` specifies. A negative
     /// amount gives a reversal, in which the debited and the credited account are swapped.
-    pub(super) fn posting(
-        self,
-        order: &Order,
-        amount: i128,
-        at: Timestamp,
-        seats: PlaceMask,
-    ) -> Posting {
+    pub(super) fn posting(self, order: &Order, amount: i128, at: Timestamp, seats: PlaceMask) -> Posting {
         let is_reversal = amount < 0;
         let (debit, credit) = if is_reversal {
             (self.credit, self.debit)
@@ -84,19 +78,9 @@ impl Attempt {
 impl Derived<'_> {
     /// Adds a posting, unless `amount` is 0. `accounts` are the debited and the credited account, and `occasion` has the time and the
     /// tickets.
-    fn add(
-        &mut self,
-        kind: PostingKind,
-        accounts: [Account; 2],
-        amount: Money,
-        occasion: Occasion,
-    ) {
+    fn add(&mut self, kind: PostingKind, accounts: [Account; 2], amount: Money, occasion: Occasion) {
         let [debit, credit] = accounts;
-        let flow = Flow {
-            kind,
-            debit,
-            credit,
-        };
+        let flow = Flow { kind, debit, credit };
         if amount.is_positive() {
             let posting = flow.posting(self.order, amount.signed(), occasion.at, occasion.seats);
             self.postings.push(posting);
@@ -112,8 +96,8 @@ impl Derived<'_> {
             return;
         }
         let details = attempt.rare.refund();
-        let is_rest = attempt.number == self.order.attempts
-            || attempt.kind() == PaymentKind::Surcharge && !self.order.is_paid();
+        let is_rest =
+            attempt.number == self.order.attempts || attempt.kind() == PaymentKind::Surcharge && !self.order.is_paid();
         let seats = match details.map_or(PlaceMask::NONE, |refund| refund.seats) {
             PlaceMask::NONE if is_rest => self.order.places_left(),
             named => named,
@@ -135,20 +119,14 @@ impl Derived<'_> {
             self.add(PostingKind::ProviderRefund, [Sales, source], amount, later);
         }
         if payer == Some(Account::Exchanges) {
-            return self.add(
-                PostingKind::Refund,
-                [Sales, Account::Exchanges],
-                amount,
-                begun,
-            );
+            return self.add(PostingKind::Refund, [Sales, Account::Exchanges], amount, begun);
         }
         let due = match source {
             Provider => PendingRefunds,
             _ => Owed,
         };
         self.add(PostingKind::Refund, [Sales, due], amount, begun);
-        if due == PendingRefunds && matches!(attempt.state, State::Owed | State::ReturnedOtherwise)
-        {
+        if due == PendingRefunds && matches!(attempt.state, State::Owed | State::ReturnedOtherwise) {
             self.add(PostingKind::Debt, [due, Owed], amount, later);
         }
         let (kind, accounts) = match (attempt.state, payer) {
@@ -205,10 +183,7 @@ impl Ledger {
         attempts.iter().for_each(|it| derived.add_refund(it));
         let refunds = self.refunds.get(&order.id).into_iter().flatten();
         if let Some(at) = refunds.map(|it| it.at).max() {
-            let (accounts, excess) = (
-                [Account::Sales, Account::Provider],
-                self.excess_refunds(order.id),
-            );
+            let (accounts, excess) = ([Account::Sales, Account::Provider], self.excess_refunds(order.id));
             derived.add(
                 PostingKind::ProviderRefund,
                 accounts,
@@ -241,19 +216,11 @@ impl Ledger {
                 None => own.map_or(Account::Provider, |own| own.account()),
             };
             let accounts = [debit, credit];
-            derived.add(
-                kind,
-                accounts,
-                dispute.amount,
-                Occasion::without_tickets(dispute.at),
-            );
+            derived.add(kind, accounts, dispute.amount, Occasion::without_tickets(dispute.at));
         }
         // The orders of exchanges post these amounts as disputes of their own.
         for ExchangeLink { loss, at, .. } in order.later_exchanges() {
-            for (bank, amount) in [
-                (Account::Chargebacks, loss.charged_back),
-                (Account::Sales, loss.failed),
-            ] {
+            for (bank, amount) in [(Account::Chargebacks, loss.charged_back), (Account::Sales, loss.failed)] {
                 derived.add(
                     PostingKind::Offset,
                     [Account::Exchanges, bank],

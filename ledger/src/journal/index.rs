@@ -71,8 +71,7 @@ impl Index {
         if entry.has_lost_its_money {
             self.without_money.insert(key);
         }
-        self.credits
-            .extend(entry.credited.map(|buyer| (buyer, entry.order)));
+        self.credits.extend(entry.credited.map(|buyer| (buyer, entry.order)));
     }
 
     /// Adds the index of other events.

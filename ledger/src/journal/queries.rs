@@ -12,10 +12,7 @@ use crate::orders::Order;
 use crate::state::Ledger;
 
 /// The orders that `index` lists for an event, sorted by id.
-pub(crate) fn of_event(
-    index: &BTreeSet<(EventId, OrderId)>,
-    event: EventId,
-) -> impl Iterator<Item = OrderId> + '_ {
+pub(crate) fn of_event(index: &BTreeSet<(EventId, OrderId)>, event: EventId) -> impl Iterator<Item = OrderId> + '_ {
     let all = (event, OrderId(0))..=(event, OrderId(u128::MAX));
     index.range(all).map(|(_, order)| *order)
 }
@@ -30,9 +27,7 @@ impl Ledger {
     /// result is 450.
     pub fn refundable(&self, event: EventId) -> Money {
         let event = self.journal.index.events.get(&event);
-        event.map_or(Money::ZERO, |event| {
-            super::totals::unsigned(event.refundable)
-        })
+        event.map_or(Money::ZERO, |event| super::totals::unsigned(event.refundable))
     }
 
     /// Orders of an event for which a clerk has to pay out money, by id.
@@ -45,10 +40,7 @@ impl Ledger {
         of_event(&self.journal.index.disputes, event)
     }
 
-    pub(crate) fn orders_without_money(
-        &self,
-        event: EventId,
-    ) -> impl Iterator<Item = OrderId> + '_ {
+    pub(crate) fn orders_without_money(&self, event: EventId) -> impl Iterator<Item = OrderId> + '_ {
         of_event(&self.journal.index.without_money, event)
     }
 

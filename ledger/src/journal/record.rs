@@ -30,9 +30,7 @@ impl Ledger {
         let attempts = self.payments.of_order(order);
         let stuck = attempts.filter(|(_, attempt)| attempt.is_stuck());
         OrderMoney {
-            stuck: stuck.fold(Money::ZERO, |sum, (_, stuck)| {
-                sum.saturating_add(stuck.amount)
-            }),
+            stuck: stuck.fold(Money::ZERO, |sum, (_, stuck)| sum.saturating_add(stuck.amount)),
             ..Totals::of(&*self.postings(order)).money()
         }
     }
@@ -50,11 +48,7 @@ impl Ledger {
         {
             // Without a payment, the state has no time of the sale. The time of an earlier payment changes with its refund.
             let has_credit = order.credit().is_some();
-            let has_refund = || {
-                self.payments
-                    .of_order(order)
-                    .any(|(_, it)| it.is_returned())
-            };
+            let has_refund = || self.payments.of_order(order).any(|(_, it)| it.is_returned());
             if has_credit || order.attempts > 1 && has_refund() {
                 let mut postings = self.derive_postings(order);
                 postings.iter_mut().for_each(|it| it.at = self.clock.now);
@@ -127,28 +121,19 @@ impl Ledger {
 
     /// The postings that have to be appended so that an order's totals change from those of `before` to those of `after`. Example: if its
     /// refunds have risen from 30 to 50, the result has a refund of 20.
-    fn difference(
-        &self,
-        order: &Order,
-        before: &Before,
-        after: &[Posting],
-        cause: Cause,
-    ) -> Vec<Posting> {
+    fn difference(&self, order: &Order, before: &Before, after: &[Posting], cause: Cause) -> Vec<Posting> {
         let valid = order.valid_places();
         let posting = |(flow, amount): (Flow, i128)| {
             let seats = match flow.kind {
-                PostingKind::Payment | PostingKind::CreditSpent => {
-                    valid.without(before.valid_places)
-                }
+                PostingKind::Payment | PostingKind::CreditSpent => valid.without(before.valid_places),
                 PostingKind::Refund
                 | PostingKind::ProviderRefund
                 | PostingKind::Fee
                 | PostingKind::CreditGranted
                 | PostingKind::FailedPayment => before.valid_places.without(valid),
-                PostingKind::Chargeback
-                | PostingKind::Debt
-                | PostingKind::Offset
-                | PostingKind::Payout => PlaceMask::NONE,
+                PostingKind::Chargeback | PostingKind::Debt | PostingKind::Offset | PostingKind::Payout => {
+                    PlaceMask::NONE
+                }
             };
             let posting = flow.posting(order, amount, self.clock.now, seats);
             Posting {

@@ -85,8 +85,7 @@ impl IncomeParts {
     fn of(net: impl Fn(PostingKind) -> i128) -> Self {
         Self {
             paid: net(PostingKind::Payment) - net(PostingKind::FailedPayment),
-            returned: net(PostingKind::Refund) + net(PostingKind::ProviderRefund)
-                - net(PostingKind::Offset),
+            returned: net(PostingKind::Refund) + net(PostingKind::ProviderRefund) - net(PostingKind::Offset),
             charged_back: net(PostingKind::Chargeback),
         }
     }
@@ -206,8 +205,7 @@ impl Totals {
 
     pub fn money(&self) -> OrderMoney {
         use Account::{Exchanges, Owed};
-        let is_paid_out =
-            |it: Flow| it.kind == PostingKind::Payout && it.debit == Owed && it.credit != Exchanges;
+        let is_paid_out = |it: Flow| it.kind == PostingKind::Payout && it.debit == Owed && it.credit != Exchanges;
         let carried = self.sum(|it| it.kind == PostingKind::Refund && it.credit == Exchanges);
         let taken_back = self.sum(|it| it.kind == PostingKind::Offset && it.debit == Exchanges);
         let parts = IncomeParts::of(|kind| self.net(kind));

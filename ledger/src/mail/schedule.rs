@@ -43,9 +43,9 @@ impl Ledger {
     /// Schedules an email about a change of an event for each of the event's paid orders and reservations.
     pub(crate) fn schedule_change_mails(&mut self, event: EventId) {
         let with_reservations = self.version >= version::RESERVATIONS;
-        let notified = self.orders_of(event).filter(|order| {
-            order.is_paid() || (with_reservations && order.is_reservation() && !order.is_sold())
-        });
+        let notified = self
+            .orders_of(event)
+            .filter(|order| order.is_paid() || (with_reservations && order.is_reservation() && !order.is_sold()));
         for order in notified.map(|order| order.id).collect::<Vec<_>>() {
             self.schedule_mail(order, MailReason::Change);
         }
@@ -131,9 +131,7 @@ impl Ledger {
         let orders = slots.filter_map(|slot| self.orders.try_at(slot));
         orders.filter_map(|order| match order.mail {
             // The email says how the money comes back, which is not known before that refund has begun.
-            OrderMail::Due(reason) if !self.awaits_exchange_refund(order.id) => {
-                Some((order, reason))
-            }
+            OrderMail::Due(reason) if !self.awaits_exchange_refund(order.id) => Some((order, reason)),
             _ => None,
         })
     }

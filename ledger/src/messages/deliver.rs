@@ -8,13 +8,7 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    pub(crate) fn deliver(
-        &mut self,
-        from: ShardId,
-        first: u64,
-        messages: &[Message],
-        now: Timestamp,
-    ) -> Outcome {
+    pub(crate) fn deliver(&mut self, from: ShardId, first: u64, messages: &[Message], now: Timestamp) -> Outcome {
         if messages.len() > MESSAGES_PER_DELIVERY_MAX || first == 0 {
             return Err(Rejection::Malformed);
         }

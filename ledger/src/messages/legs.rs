@@ -16,9 +16,7 @@ impl Ledger {
                 order: hold.leg.order,
                 held,
             },
-            Ok(Acceptance::LegRefused(why)) | Err(why) => {
-                Message::LegRefused { leg: hold.leg, why }
-            }
+            Ok(Acceptance::LegRefused(why)) | Err(why) => Message::LegRefused { leg: hold.leg, why },
             Ok(_) => return,
         };
         self.answer(hold.leg, answer);

@@ -75,10 +75,7 @@ pub enum Message {
     },
     /// From the coordinator of a transaction to another shard: carry out the prepared steps whose indexes are listed, and undo all other
     /// prepared steps of the transaction.
-    Finish {
-        transaction: u64,
-        committed: Vec<u32>,
-    },
+    Finish { transaction: u64, committed: Vec<u32> },
     /// Reports how many tickets the sender now counts towards a purchase limit. It goes to the shard that adds up all shards' counts.
     Count {
         event: EventId,

@@ -53,9 +53,7 @@ impl Outbox {
     /// Reads up to `limit` messages from the outbox, starting at the sequence number `number`. Returns the sequence number of the first
     /// message that was read, and the messages.
     pub fn from(&self, number: u64, limit: usize) -> (u64, impl Iterator<Item = &Message> + '_) {
-        let skipped = number
-            .saturating_sub(self.first)
-            .min(self.messages.len() as u64);
+        let skipped = number.saturating_sub(self.first).min(self.messages.len() as u64);
         (
             self.first + skipped,
             self.messages.iter().skip(skipped as usize).take(limit),
@@ -95,23 +93,13 @@ impl Outboxes {
     /// Adds a message to the outbox for its receiver. This function never refuses a message. Outboxes stay bounded because the shard
     /// rejects new orders while an outbox is too full.
     pub(crate) fn send(&mut self, to: ShardId, message: Message) {
-        self.boxes
-            .entry(to)
-            .or_default()
-            .messages
-            .push_back(message);
+        self.boxes.entry(to).or_default().messages.push_back(message);
     }
 
     /// Rebuilds the outbox for the shard `to` after a shard was repaired. The messages up to number `received` are removed, because they
     /// have arrived. Later messages are removed if `kept` returns `false` for them. The remaining messages get new numbers in the range of
     /// the shard generation `epoch`.
-    pub(crate) fn restart(
-        &mut self,
-        to: ShardId,
-        epoch: u8,
-        received: u64,
-        kept: fn(&Message) -> bool,
-    ) {
+    pub(crate) fn restart(&mut self, to: ShardId, epoch: u8, received: u64, kept: fn(&Message) -> bool) {
         let before = self.boxes.entry(to).or_default();
         let next = rebase(received, shard_generation::of(before.first)) + 1;
         let messages = before.from(next, usize::MAX).1.filter(|it| kept(it));

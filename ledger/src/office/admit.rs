@@ -14,9 +14,7 @@ use crate::version;
 impl Ledger {
     /// The terms of a box office order; `None` for other orders.
     pub(crate) fn office_terms(&self, open: &OpenOrder) -> Option<OfficeOrder> {
-        open.office
-            .clone()
-            .filter(|_| self.version >= version::OFFICE_ORDERS)
+        open.office.clone().filter(|_| self.version >= version::OFFICE_ORDERS)
     }
 
     pub(crate) fn admit_office(

@@ -30,15 +30,9 @@ impl Ledger {
         let (mut missing, mut rest) = (from - to, from);
         for seat in prices.iter_mut().filter(|it| it.price.is_positive()) {
             // The last seat has all of `rest`, and so takes what the rounding has left.
-            let share =
-                u128::from(missing.0) * u128::from(seat.price.0) / u128::from(rest.0.max(1));
-            let share = u64::try_from(share)
-                .map_or(seat.price, Money)
-                .min(seat.price);
-            (missing, rest) = (
-                missing.saturating_sub(share),
-                rest.saturating_sub(seat.price),
-            );
+            let share = u128::from(missing.0) * u128::from(seat.price.0) / u128::from(rest.0.max(1));
+            let share = u64::try_from(share).map_or(seat.price, Money).min(seat.price);
+            (missing, rest) = (missing.saturating_sub(share), rest.saturating_sub(seat.price));
             seat.price -= share;
             seat.discount += share;
             *seat = seat.with_terms(false);

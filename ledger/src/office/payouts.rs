@@ -26,10 +26,7 @@ impl Ledger {
         }
         self.check_not_suspended(id)?;
         let debts = self.debts_of(order);
-        match debts
-            .iter()
-            .fold(Money::ZERO, |sum, it| sum.saturating_add(it.amount))
-        {
+        match debts.iter().fold(Money::ZERO, |sum, it| sum.saturating_add(it.amount)) {
             Money::ZERO => Err(Rejection::NothingOwed),
             price if price != payout.amount => Err(Rejection::PriceChanged { price }),
             _ => Ok(true),

@@ -7,9 +7,7 @@ use crate::journal::{Cause, Posting, PostingKind, Totals};
 use crate::mail::MailReason;
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
-use crate::payments::{
-    AttemptKey, AttemptState, Claim, Fee, Purpose, place_mask, seats_of_tickets, unreturned_seats,
-};
+use crate::payments::{AttemptKey, AttemptState, Claim, Fee, Purpose, place_mask, seats_of_tickets, unreturned_seats};
 use crate::state::Ledger;
 use crate::version;
 use crate::{Money, PlaceMask};
@@ -105,9 +103,7 @@ impl Ledger {
             _ if self.is_suspended(order.id) => return Err(Rejection::PaymentSuspended),
             RefundScope::Tickets { tickets, fee } => self.check_fee(order, tickets, *fee)?,
             _ if self.is_disputed(order.id) => return Err(Rejection::PaymentDisputed),
-            RefundScope::Amount {
-                amount: Money::ZERO,
-            } if !self.failed_debts(order, PlaceMask::NONE).is_empty() => {}
+            RefundScope::Amount { amount: Money::ZERO } if !self.failed_debts(order, PlaceMask::NONE).is_empty() => {}
             RefundScope::Amount { amount } => check_amount(*amount, limits.amount)?,
             RefundScope::Credit { amount } => check_amount(*amount, limits.credit.min(balance))?,
         }
@@ -133,9 +129,7 @@ impl Ledger {
         let clerk = refund.pay_out.then_some(refund.clerk);
         self.with_payout(id, clerk, |ledger| match &refund.scope {
             RefundScope::Tickets { tickets, fee } => ledger.refund_less_fee(id, tickets, *fee),
-            RefundScope::Amount {
-                amount: Money::ZERO,
-            } => {
+            RefundScope::Amount { amount: Money::ZERO } => {
                 ledger.retry_debts(id, PlaceMask::NONE);
                 Ok(())
             }
@@ -149,45 +143,23 @@ impl Ledger {
         })
     }
 
-    pub(crate) fn refund_amount(
-        &mut self,
-        id: OrderId,
-        amount: Money,
-        request: u64,
-    ) -> Result<(), Rejection> {
+    pub(crate) fn refund_amount(&mut self, id: OrderId, amount: Money, request: u64) -> Result<(), Rejection> {
         probes::reached(probes::Mark::AmountRefunded);
         let (fees, purpose) = (self.retained_fees(self.paid_order(id)?), Purpose::Goodwill);
-        let from_fees =
-            self.refund_from(id, AttemptState::Kept, fees.min(amount), request, purpose)?;
-        self.refund_from(
-            id,
-            AttemptState::Captured,
-            amount - from_fees,
-            request,
-            purpose,
-        )?;
+        let from_fees = self.refund_from(id, AttemptState::Kept, fees.min(amount), request, purpose)?;
+        self.refund_from(id, AttemptState::Captured, amount - from_fees, request, purpose)?;
         self.schedule_mail(id, MailReason::Refund);
         Ok(())
     }
 
-    pub(crate) fn pay_out_credit(
-        &mut self,
-        id: OrderId,
-        amount: Money,
-        request: u64,
-    ) -> Result<(), Rejection> {
+    pub(crate) fn pay_out_credit(&mut self, id: OrderId, amount: Money, request: u64) -> Result<(), Rejection> {
         self.refund_from(id, AttemptState::Kept, amount, request, Purpose::Credit)?;
         self.withdraw_credit(id, amount);
         self.schedule_mail(id, MailReason::Refund);
         Ok(())
     }
 
-    fn refund_less_fee(
-        &mut self,
-        id: OrderId,
-        tickets: &[TicketId],
-        fee: Money,
-    ) -> Result<(), Rejection> {
+    fn refund_less_fee(&mut self, id: OrderId, tickets: &[TicketId], fee: Money) -> Result<(), Rejection> {
         let (order, now) = (self.paid_order(id)?, self.clock.now);
         if valid_places(order, tickets)?.is_empty() && !self.is_disputed(id) {
             let named = match tickets {
@@ -197,10 +169,7 @@ impl Ledger {
             self.retry_debts(id, named);
         }
         let all: Vec<TicketId> = self.paid_order(id)?.tickets().collect();
-        let fee = Fee {
-            share: 0,
-            amount: fee,
-        };
+        let fee = Fee { share: 0, amount: fee };
         let outcome = match tickets {
             // Unlike a refund of tickets, it needs no payment number.
             [] if fee.amount.is_zero() => self.start_refund(id, now),
@@ -232,8 +201,7 @@ impl Ledger {
             // A restore, or a dispute that was won, makes a debt without a failure.
             let is_any = self.version >= version::REFUND_FACTS;
             let refund = self.payments.get(*key).and_then(|it| it.rare.refund());
-            let (failures, seats) =
-                refund.map_or((0, PlaceMask::NONE), |it| (it.failures, it.seats));
+            let (failures, seats) = refund.map_or((0, PlaceMask::NONE), |it| (it.failures, it.seats));
             let is_online = self.payments.get(*key).is_some_and(|it| it.is_online());
             is_named(seats)
                 && if is_any {
@@ -260,12 +228,7 @@ impl Ledger {
         let attempts = self.payments.of_order(self.paid_order(id)?);
         let sources = attempts.filter(|(_, attempt)| attempt.state == source);
         let sources: Vec<(AttemptKey, AttemptState)> = sources
-            .map(|(key, attempt)| {
-                (
-                    key,
-                    attempt.refund_state(self.version, self.new_refund_call(id)),
-                )
-            })
+            .map(|(key, attempt)| (key, attempt.refund_state(self.version, self.new_refund_call(id))))
             .collect();
         let mut left = amount;
         for (key, state) in sources {
@@ -307,12 +270,9 @@ impl Ledger {
             }
         }
         let open = foreign.saturating_sub(restored);
-        let merged = self
-            .payments
-            .merge_back(fee, order.payment_key(), amount.min(open));
-        self.payments.change(fee, |fee| {
-            fee.rare.change_refund(|it| it.restored += merged)
-        });
+        let merged = self.payments.merge_back(fee, order.payment_key(), amount.min(open));
+        self.payments
+            .change(fee, |fee| fee.rare.change_refund(|it| it.restored += merged));
     }
 }
 

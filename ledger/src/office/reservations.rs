@@ -15,12 +15,7 @@ use crate::vouchers::VoucherUse;
 
 impl Ledger {
     /// Handles [`Command::ExtendOrder`](crate::Command::ExtendOrder): moves the deadline of a reservation to a later time.
-    pub(crate) fn extend_reservation(
-        &mut self,
-        id: OrderId,
-        until: Timestamp,
-        now: Timestamp,
-    ) -> Outcome {
+    pub(crate) fn extend_reservation(&mut self, id: OrderId, until: Timestamp, now: Timestamp) -> Outcome {
         let order = self.held_reservation(id, now)?;
         if self.version < version::RESERVATIONS || until > now.plus_ms(OFFICE_HOLD_MS_MAX) {
             return Err(Rejection::OrderInvalid);
@@ -28,11 +23,7 @@ impl Ledger {
         if until <= order.until {
             return Ok(order.acceptance());
         }
-        if order
-            .legs
-            .iter()
-            .any(|leg| self.outboxes.is_full(leg.shard))
-        {
+        if order.legs.iter().any(|leg| self.outboxes.is_full(leg.shard)) {
             return Err(Rejection::Overloaded);
         }
         let legs = order.held_legs();
@@ -42,12 +33,7 @@ impl Ledger {
 
     /// Handles [`Command::ShortenOrder`](crate::Command::ShortenOrder): moves the deadline of a reservation to an earlier time. The
     /// deadline is also moved while a payment is in progress, because that payment may still fail.
-    pub(crate) fn shorten_reservation(
-        &mut self,
-        id: OrderId,
-        until: Timestamp,
-        now: Timestamp,
-    ) -> Outcome {
+    pub(crate) fn shorten_reservation(&mut self, id: OrderId, until: Timestamp, now: Timestamp) -> Outcome {
         if self.version < version::RESERVATIONS_RENEWED {
             return Err(Rejection::VersionOld);
         }
@@ -66,12 +52,7 @@ impl Ledger {
 
     /// Handles [`Command::HandOverOrder`](crate::Command::HandOverOrder): ends a reservation because the order `successor` at another event
     /// takes its place. A reservation can be handed over to only one order.
-    pub(crate) fn hand_over_reservation(
-        &mut self,
-        id: OrderId,
-        successor: OrderId,
-        now: Timestamp,
-    ) -> Outcome {
+    pub(crate) fn hand_over_reservation(&mut self, id: OrderId, successor: OrderId, now: Timestamp) -> Outcome {
         if self.version < version::RESERVATIONS_RENEWED {
             return Err(Rejection::VersionOld);
         }
@@ -125,14 +106,8 @@ impl Ledger {
         let highest = office.types.iter().copied().max().unwrap_or(0);
         let is_valid = self.version >= version::RESERVATIONS
             && office.types.len() == usize::from(seats)
-            && plan
-                .sections
-                .iter()
-                .all(|it| it.price_of_type(highest).is_some())
-            && office
-                .complimentary
-                .places()
-                .all(|place| u16::from(place) < seats)
+            && plan.sections.iter().all(|it| it.price_of_type(highest).is_some())
+            && office.complimentary.places().all(|place| u16::from(place) < seats)
             && (office.complimentary.is_empty() || open.voucher.is_none());
         // Otherwise a customer who has paid a moment ago would get the seats twice.
         let earlier = match self.renewed_by(open) {
@@ -149,12 +124,7 @@ impl Ledger {
 
     /// Sets the ticket types, complimentary tickets and prices of a box office order that has just been opened. [`Self::check_reservation`]
     /// must have accepted these terms.
-    pub(crate) fn price_reservation(
-        &mut self,
-        id: OrderId,
-        replaced: Option<&Order>,
-        office: &OfficeOrder,
-    ) {
+    pub(crate) fn price_reservation(&mut self, id: OrderId, replaced: Option<&Order>, office: &OfficeOrder) {
         if !office.types.is_empty()
             && let Some(order) = self.orders.get_mut(&id)
             && let Some(state) = self.events.get(&order.event)

@@ -40,8 +40,7 @@ impl Ledger {
             buyer,
         };
         let seats = self.admissions_among(&before, split.places);
-        self.buyers
-            .check_allowance(key(split.buyer), seats, u16::MAX)?;
+        self.buyers.check_allowance(key(split.buyer), seats, u16::MAX)?;
         self.seats.check_unused(split.part, 0..given.legs_count())?;
         // Below this version, the seats that are split off lose their discount.
         let voucher = voucher_of(&before, &given).filter(|_| self.version >= version::JOURNAL);
@@ -76,8 +75,7 @@ impl Ledger {
         let order = self.own_held_order(split.order, buyer.unwrap_or(split.buyer))?;
         self.check_new_order(order, split.part, now)?;
         let all = order.places_left();
-        let is_part =
-            !split.places.is_empty() && split.places.is_within(all) && split.places != all;
+        let is_part = !split.places.is_empty() && split.places.is_within(all) && split.places != all;
         let is_as_seen = order.seat_count() == split.seats;
         if order.is_by_office() && is_part && is_as_seen {
             Ok(order)

@@ -31,17 +31,12 @@ impl Ledger {
 
 /// Whether an order requests seats in a section that is reserved for the waiting list. Seats that the order's promo code unlocks do not
 /// count.
-fn needs_standby_seats(
-    plan: &EventPlan,
-    open: &OpenOrder,
-    redemption: Option<&Redemption>,
-) -> bool {
+fn needs_standby_seats(plan: &EventPlan, open: &OpenOrder, redemption: Option<&Redemption>) -> bool {
     let is_reserved = |section: &SectionNo| plan.rules.standby_sections.contains(section);
     open.legs.iter().any(|leg| match &leg.want {
         Want::Seats { section, seats } => {
             let seats = seats.as_slice();
-            is_reserved(section)
-                && !redemption.is_some_and(|redemption| redemption.unlocks_seats(*section, seats))
+            is_reserved(section) && !redemption.is_some_and(|redemption| redemption.unlocks_seats(*section, seats))
         }
         Want::Standing { section, .. } => is_reserved(section),
         Want::Best { sections, .. } => sections.iter().any(is_reserved),

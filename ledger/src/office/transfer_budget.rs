@@ -44,9 +44,8 @@ impl TransferUse {
         let days = rules.bank_transfer.map_or(0, |it| it.days_to_pay);
         let used_ms = self.ended_ms.saturating_add(self.waiting_ms);
         let has_days = used_ms == 0 || used_ms < u64::from(days) * DAY_MS;
-        let has_places = extras == 0
-            || self.extras == 0
-            || self.extras.saturating_add(extras) <= rules.buyer_seats_max.into();
+        let has_places =
+            extras == 0 || self.extras == 0 || self.extras.saturating_add(extras) <= rules.buyer_seats_max.into();
         has_days && has_places
     }
 }
@@ -96,12 +95,7 @@ impl Ledger {
 
     /// Charges the duration of an order that has ended without its bank transfer to the buyer's budget for unpaid transfers. Nothing is
     /// charged if the order was exempted, if its event is cancelled, or if it ended because it lost its seats.
-    pub(crate) fn charge_transfer_budget(
-        &mut self,
-        order: &Order,
-        why: CloseReason,
-        now: Timestamp,
-    ) {
+    pub(crate) fn charge_transfer_budget(&mut self, order: &Order, why: CloseReason, now: Timestamp) {
         let (event, buyer) = (order.event, order.buyer);
         if self.version < version::TRANSFER_BUDGETS
             || why == CloseReason::LegLost

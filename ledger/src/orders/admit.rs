@@ -89,9 +89,7 @@ impl Ledger {
         });
         let of_mailbox = self.count_of_other_accounts(open.event, Counter::person(open.buyer));
         let of_mailbox = u16::try_from(of_mailbox).unwrap_or(u16::MAX);
-        let others = received
-            .saturating_add(handed_over)
-            .saturating_add(of_mailbox);
+        let others = received.saturating_add(handed_over).saturating_add(of_mailbox);
         let max = plan.rules.buyer_seats_max.saturating_sub(others);
         if !(probes::planted!(ExtraLiftsLimit) && plan.extras_among(&open.legs) > 0) {
             self.buyers.check_allowance(key, seats, max)?;
@@ -112,9 +110,7 @@ impl Ledger {
         if number == 0 {
             return Ok(None);
         }
-        let phase = self
-            .phase(open.event, number)
-            .ok_or(Rejection::EventUnknown)?;
+        let phase = self.phase(open.event, number).ok_or(Rejection::EventUnknown)?;
         if phase.rules.has_phase_ended(now) && !probes::planted!(EndedPhaseAdmits)
             || self.archive.is_sealed(phase.event)
         {

@@ -37,8 +37,7 @@ pub(super) fn check_areas(
         if !is_open {
             let kept = replaced.filter(|order| {
                 let code = order.voucher().map(|used| used.code);
-                (code.is_none() || code == open.voucher)
-                    && order.place_count_in(section) >= count.into()
+                (code.is_none() || code == open.voucher) && order.place_count_in(section) >= count.into()
             });
             latest = latest.min(kept.ok_or(Rejection::AreaNotOnSale { section })?.until);
         }
@@ -66,10 +65,7 @@ impl Order {
     }
 
     pub(super) fn place_count_in(&self, section: SectionNo) -> u16 {
-        let legs = self
-            .legs
-            .iter()
-            .filter(|leg| leg.section() == Some(section));
+        let legs = self.legs.iter().filter(|leg| leg.section() == Some(section));
         legs.map(|leg| leg.count()).sum()
     }
 
@@ -112,9 +108,7 @@ impl Ledger {
         };
         let plan = &state.plan;
         let typed = earlier.held_seats().into_iter().zip(earlier.ticket_types());
-        let mut left: Vec<_> = typed
-            .filter(|((section, _), _)| !plan.is_extra(*section))
-            .collect();
+        let mut left: Vec<_> = typed.filter(|((section, _), _)| !plan.is_extra(*section)).collect();
         let types = order.held_seats().into_iter().map(|seat| {
             if plan.is_extra(seat.0) {
                 Some(0)
@@ -133,9 +127,7 @@ impl Ledger {
         for leg in increased {
             order.legs[usize::from(leg.leg)].hold(&leg);
         }
-        order
-            .set_prices(plan, &types, voucher, self.version)
-            .is_some()
+        order.set_prices(plan, &types, voucher, self.version).is_some()
     }
 
     /// Number of an order's places that count towards purchase limits: [`Order::admission_count`] with the installed plan of its event.
@@ -148,15 +140,9 @@ impl Ledger {
 
     /// Returns the mask of an order's places that lie in areas for which `is_meant` returns `true`. It looks up the event's plan and calls
     /// [`Order::places_in_areas`]. The mask is empty if this shard does not have the event.
-    pub(crate) fn places_in_areas(
-        &self,
-        order: &Order,
-        is_meant: impl Fn(&Area) -> bool,
-    ) -> PlaceMask {
+    pub(crate) fn places_in_areas(&self, order: &Order, is_meant: impl Fn(&Area) -> bool) -> PlaceMask {
         let state = self.events.get(&order.event);
-        state.map_or(PlaceMask::NONE, |state| {
-            order.places_in_areas(&state.plan, is_meant)
-        })
+        state.map_or(PlaceMask::NONE, |state| order.places_in_areas(&state.plan, is_meant))
     }
 
     /// Number of the places in the mask `places` that are admissions, not extras.

@@ -41,8 +41,7 @@ impl Ledger {
         }
         self.check_new_buyer(&before, change.to)?;
         let all = Part::of(&before, PlaceMask::ALL);
-        self.seats
-            .check_unused(change.new_order, 0..all.legs_count())?;
+        self.seats.check_unused(change.new_order, 0..all.legs_count())?;
         let event = before.event;
         let order = OrderRef {
             order: change.new_order,
@@ -59,8 +58,7 @@ impl Ledger {
         self.free_seats(&before, now);
         self.end_order(before.id, CloseReason::Cancelled, now);
         self.end_turns(key(change.from), now);
-        self.buyers
-            .take(key(change.to), self.admission_count(&before), None);
+        self.buyers.take(key(change.to), self.admission_count(&before), None);
         let acceptance = self.open_part(&before, order, &all, before.voucher(), &remote, now);
         self.seats.give_claims(claims, leg_keys(order.order));
         Ok(acceptance)
@@ -69,15 +67,10 @@ impl Ledger {
     /// Checks that `buyer` stays within the purchase limits when taking over a held order. Unlike [`Self::check_new_buyer`], it counts the
     /// buyer's tickets in all shards.
     fn check_limits_elsewhere(&mut self, order: &Order, buyer: BuyerId) -> Result<(), Rejection> {
-        let state = self
-            .events
-            .get(&order.event)
-            .ok_or(Rejection::EventUnknown)?;
+        let state = self.events.get(&order.event).ok_or(Rejection::EventUnknown)?;
         let seats = order.admission_count(&state.plan);
         // The seats of an order that stays with its mailbox are already counted.
-        let is_counted = self
-            .other_accounts(order.event, buyer)
-            .contains(&order.buyer);
+        let is_counted = self.other_accounts(order.event, buyer).contains(&order.buyer);
         let max = u32::from(state.plan.rules.buyer_seats_max.max(seats));
         let counted = if is_counted { seats.into() } else { 0 };
         let limit = (Counter::person(buyer), max + counted);

@@ -15,13 +15,7 @@ use crate::state::Ledger;
 use crate::version;
 
 impl Ledger {
-    pub(crate) fn close_order(
-        &mut self,
-        id: OrderId,
-        buyer: BuyerId,
-        why: CloseReason,
-        now: Timestamp,
-    ) -> Outcome {
+    pub(crate) fn close_order(&mut self, id: OrderId, buyer: BuyerId, why: CloseReason, now: Timestamp) -> Outcome {
         let Some(order) = self.orders.get(&id) else {
             let closed = self.closed.get(id).ok_or(Rejection::OrderUnknown)?;
             let same = closed.why == why || self.version < version::CLOSED_FOR_ONE_REASON;
@@ -136,8 +130,7 @@ impl Ledger {
                 if unsold {
                     self.seats.release_unsold(key, entropy, now, &mut self.due);
                 } else {
-                    self.seats
-                        .release(key, entropy, now, &mut self.tickets, &mut self.due);
+                    self.seats.release(key, entropy, now, &mut self.tickets, &mut self.due);
                 }
             } else {
                 self.outboxes.send(leg.shard, Message::Release { leg: key });

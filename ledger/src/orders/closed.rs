@@ -73,8 +73,7 @@ impl ClosedOrder {
     pub(crate) fn same_content(&self, open: &OpenOrder) -> bool {
         let index = open.pass.map(|QueuePass { index, .. }| index);
         let legs = open.legs.iter().map(|leg| (leg.shard, &leg.want));
-        self.content == request_hash(open)
-            || self.content == legacy_fingerprint(open.event, open.buyer, index, legs)
+        self.content == request_hash(open) || self.content == legacy_fingerprint(open.event, open.buyer, index, legs)
     }
 }
 
@@ -104,10 +103,7 @@ fn legacy_fingerprint<'a>(
             Want::Seats { section, seats } => {
                 content.put(1 << 32 | u64::from(section.0));
                 content.put(seats.as_slice().len() as u64);
-                seats
-                    .as_slice()
-                    .iter()
-                    .for_each(|seat| content.put(u64::from(seat.0)));
+                seats.as_slice().iter().for_each(|seat| content.put(u64::from(seat.0)));
             }
             Want::Standing { section, count } => {
                 content.put(2 << 32 | u64::from(section.0));
@@ -119,9 +115,7 @@ fn legacy_fingerprint<'a>(
                 accessible,
             } => {
                 content.put(3 << 32 | sections.len() as u64);
-                sections
-                    .iter()
-                    .for_each(|section| content.put(u64::from(section.0)));
+                sections.iter().for_each(|section| content.put(u64::from(section.0)));
                 content.put(u64::from(*count) << 1 | u64::from(*accessible));
             }
         }
@@ -152,8 +146,7 @@ impl ContentHasher {
     }
 
     fn put(&mut self, word: u64) {
-        let product =
-            u128::from(self.0 ^ word.wrapping_add(0xa076_1d64_78bd_642f)) * 0xe703_7ed1_a0b4_28db;
+        let product = u128::from(self.0 ^ word.wrapping_add(0xa076_1d64_78bd_642f)) * 0xe703_7ed1_a0b4_28db;
         self.0 = (product >> 64) as u64 ^ (product as u64).rotate_left(23) ^ word;
     }
 

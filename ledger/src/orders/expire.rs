@@ -26,9 +26,7 @@ impl Ledger {
                 probes::reached(probes::Mark::PinningGivenUp);
                 self.unpin_to_held(id, now);
             }
-            OrderState::AuthPending { .. } | OrderState::AuthUnknown { .. } => {
-                self.cancel_payment(id, now)
-            }
+            OrderState::AuthPending { .. } | OrderState::AuthUnknown { .. } => self.cancel_payment(id, now),
             // The buyer may have acted and closed the page.
             OrderState::AwaitingBuyer { .. } => self.ask_about_action(id, "", now),
             OrderState::AuthAccepted { .. } => self.cancel_payment(id, now),

@@ -90,8 +90,7 @@ impl Ledger {
                 self.seats.extend(key, until, &mut self.due);
             }
             if !order.is_local() {
-                self.outboxes
-                    .send(leg.shard, Message::Extend { leg: key, until });
+                self.outboxes.send(leg.shard, Message::Extend { leg: key, until });
             }
         }
     }

@@ -115,9 +115,7 @@ impl Order {
 
     /// The links to the new orders for which this order's tickets were exchanged, oldest first.
     pub fn later_exchanges(&self) -> impl Iterator<Item = &ExchangeLink> {
-        self.exchanges()
-            .iter()
-            .filter(|link| !link.places.is_empty())
+        self.exchanges().iter().filter(|link| !link.places.is_empty())
     }
 
     pub(crate) fn change_losses(
@@ -151,9 +149,7 @@ impl Order {
     }
 
     pub(crate) fn further_invoices(&self) -> &[FurtherInvoice] {
-        self.rare
-            .as_ref()
-            .map_or(&[], |rare| &rare.further_invoices)
+        self.rare.as_ref().map_or(&[], |rare| &rare.further_invoices)
     }
 
     pub(crate) fn set_further_invoices(&mut self, invoices: Vec<FurtherInvoice>) {

@@ -83,8 +83,7 @@ impl Ledger {
                     until: order.until,
                     phase: order.phase_number(),
                 };
-                self.outboxes
-                    .send(part.shard, Message::Hold(Box::new(hold)));
+                self.outboxes.send(part.shard, Message::Hold(Box::new(hold)));
             }
         }
         order.enter(OrderState::Opening { driven: true }, &mut self.due);
@@ -103,9 +102,7 @@ impl Ledger {
     /// The answer to a payment command: the order's present phase.
     pub(crate) fn payment_acceptance(&self, id: OrderId) -> Outcome {
         if let Some(order) = self.orders.get(&id) {
-            return Ok(Acceptance::Payment {
-                phase: order.phase(),
-            });
+            return Ok(Acceptance::Payment { phase: order.phase() });
         }
         let closed = self.closed.get(id).ok_or(Rejection::OrderUnknown)?;
         Ok(Acceptance::Payment {

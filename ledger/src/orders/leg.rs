@@ -76,9 +76,7 @@ impl OrderLeg {
     pub fn want(&self) -> Option<Want> {
         match &self.allocation {
             Allocation::Requested(want) => Some((**want).clone()),
-            Allocation::Held(hold) => {
-                Some(hold.exact_want()).filter(|want| fingerprint(want) == hold.want)
-            }
+            Allocation::Held(hold) => Some(hold.exact_want()).filter(|want| fingerprint(want) == hold.want),
         }
     }
 
@@ -174,9 +172,7 @@ impl OrderLeg {
         let allocation = match (&saved.held, &saved.want) {
             (None, SavedWant::Fingerprint(_)) => return None,
             (None, SavedWant::Full(want)) => Allocation::Requested(Box::new(want.clone())),
-            (Some(held), SavedWant::Full(want)) => {
-                Allocation::Held(Hold::new(held, fingerprint(want)))
-            }
+            (Some(held), SavedWant::Full(want)) => Allocation::Held(Hold::new(held, fingerprint(want))),
             (Some(held), SavedWant::Fingerprint(want)) => Allocation::Held(Hold::new(held, *want)),
         };
         Some(Self {
@@ -234,10 +230,7 @@ enum List {
 
 impl LegList {
     /// Builds a list of `count` legs by calling `make` with each index. Stops at the first error.
-    pub(super) fn make<E>(
-        count: usize,
-        mut make: impl FnMut(usize) -> Result<OrderLeg, E>,
-    ) -> Result<Self, E> {
+    pub(super) fn make<E>(count: usize, mut make: impl FnMut(usize) -> Result<OrderLeg, E>) -> Result<Self, E> {
         Ok(Self(if count == 1 {
             List::One(make(0)?)
         } else {

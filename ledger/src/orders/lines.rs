@@ -31,21 +31,16 @@ impl Order {
         if !self.all_held() {
             return Vec::new();
         }
-        let places = self
-            .held_seats()
-            .into_iter()
-            .zip(self.prices_of(PlaceMask::ALL));
-        let lines = places
-            .enumerate()
-            .map(|(place, ((section, seat), price))| Line {
-                section,
-                seat,
-                price,
-                is_complimentary: match self.voucher() {
-                    Some(used) => used.code == VoucherCode::COMPLIMENTARY && used.covers(place),
-                    None => price.is_complimentary(),
-                },
-            });
+        let places = self.held_seats().into_iter().zip(self.prices_of(PlaceMask::ALL));
+        let lines = places.enumerate().map(|(place, ((section, seat), price))| Line {
+            section,
+            seat,
+            price,
+            is_complimentary: match self.voucher() {
+                Some(used) => used.code == VoucherCode::COMPLIMENTARY && used.covers(place),
+                None => price.is_complimentary(),
+            },
+        });
         lines.collect()
     }
 }

@@ -44,18 +44,9 @@ impl Ledger {
         })
     }
 
-    pub(super) fn open_new_order(
-        &mut self,
-        open: &OpenOrder,
-        replaced: Option<&Order>,
-        now: Timestamp,
-    ) -> Outcome {
+    pub(super) fn open_new_order(&mut self, open: &OpenOrder, replaced: Option<&Order>, now: Timestamp) -> Outcome {
         let mut privileges = self.privileges(open, now);
-        let Admission {
-            seats,
-            session,
-            until,
-        } = self.admit(open, replaced, &privileges, now)?;
+        let Admission { seats, session, until } = self.admit(open, replaced, &privileges, now)?;
         let key = BuyerKey {
             event: open.event,
             buyer: open.buyer,
@@ -101,12 +92,10 @@ impl Ledger {
         {
             let admitted_at = session.until.0.saturating_sub(PASS_DURATION_MS);
             let choosing_ms = now.since_ms(Timestamp(admitted_at));
-            self.seats
-                .count_first_order(room, choosing_ms, now, &mut self.due);
+            self.seats.count_first_order(room, choosing_ms, now, &mut self.due);
         }
         let own = session.filter(|(room, _)| *room == open.event);
-        self.buyers
-            .take(key, seats, own.map(|(_, session)| session));
+        self.buyers.take(key, seats, own.map(|(_, session)| session));
         if let Some((phase, session)) = session.filter(|_| own.is_none()) {
             self.buyers.take(turn(phase), 0, Some(session));
         }
@@ -175,9 +164,9 @@ impl Ledger {
                 until,
                 phase,
             };
-            let held =
-                self.seats
-                    .hold_below(ceiling, &hold, now, &mut self.due, false, self.version);
+            let held = self
+                .seats
+                .hold_below(ceiling, &hold, now, &mut self.due, false, self.version);
             match held {
                 Ok(held) => Ok(OrderLeg::held_at_once(&open.legs[leg], &held)),
                 Err(why) => {
@@ -215,11 +204,7 @@ impl Ledger {
 
     fn try_hold_leg(&mut self, hold: &HoldLeg, now: Timestamp) -> Result<HeldLeg, Rejection> {
         let home = hold.leg.order.home();
-        let plan = &self
-            .events
-            .get(&hold.event)
-            .ok_or(Rejection::EventUnknown)?
-            .plan;
+        let plan = &self.events.get(&hold.event).ok_or(Rejection::EventUnknown)?.plan;
         check_leg(plan, self.shard, &hold.want, self.version)?;
         let mut hold = hold.clone();
         if home == self.shard {
@@ -238,19 +223,9 @@ impl Ledger {
         hold.until = self.leg_until(hold.leg, hold.until);
         // A repeated request gets the earlier answer, also after its phase was deleted.
         let is_limited = hold.phase > 0 && self.seats.leg(hold.leg).is_none();
-        let ceiling = self.ceiling(
-            hold.event,
-            if is_limited { hold.phase } else { 0 },
-            &hold.want,
-        )?;
-        self.seats.hold_below(
-            ceiling,
-            &hold,
-            now,
-            &mut self.due,
-            home != self.shard,
-            self.version,
-        )
+        let ceiling = self.ceiling(hold.event, if is_limited { hold.phase } else { 0 }, &hold.want)?;
+        self.seats
+            .hold_below(ceiling, &hold, now, &mut self.due, home != self.shard, self.version)
     }
 
     /// Checks that a leg may be held for an order whose home is this shard. The order must still exist, because the hold of such a leg has

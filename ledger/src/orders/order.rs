@@ -158,9 +158,9 @@ impl Order {
 
     /// The number of the sale phase that issued the queue pass with which the order was opened; 0 for none.
     pub fn phase_number(&self) -> u8 {
-        self.pass.get().map_or(0, |index| {
-            crate::command::QueuePass::phase_and_index(index).0
-        })
+        self.pass
+            .get()
+            .map_or(0, |index| crate::command::QueuePass::phase_and_index(index).0)
     }
 
     /// The time at which the order was opened. If the order's deadline was extended after an outage of the cluster, the result is later by
@@ -270,8 +270,7 @@ impl Order {
     /// The legs that are held so far.
     pub fn held_legs(&self) -> Vec<HeldLeg> {
         let legs = self.legs.iter().enumerate();
-        legs.filter_map(|(number, leg)| leg.held(number as u8))
-            .collect()
+        legs.filter_map(|(number, leg)| leg.held(number as u8)).collect()
     }
 
     /// The payment method for the next attempt, while legs are being pinned; empty otherwise.
@@ -394,9 +393,9 @@ impl Order {
             OrderState::Opening { .. } => OrderPhase::Opening,
             OrderState::Held => OrderPhase::Held,
             OrderState::Pinning { .. } | OrderState::AuthPending { .. } => OrderPhase::Paying,
-            OrderState::AuthUnknown { .. }
-            | OrderState::AuthAccepted { .. }
-            | OrderState::Cancelling => OrderPhase::InDoubt,
+            OrderState::AuthUnknown { .. } | OrderState::AuthAccepted { .. } | OrderState::Cancelling => {
+                OrderPhase::InDoubt
+            }
             OrderState::AwaitingBuyer { .. } => OrderPhase::AwaitingBuyer,
             OrderState::Committed { .. } => OrderPhase::Committed,
             OrderState::Paid => OrderPhase::Paid,
@@ -457,19 +456,14 @@ impl Order {
     pub fn is_sold(&self) -> bool {
         matches!(
             self.state(),
-            OrderState::Committed { .. }
-                | OrderState::Paid
-                | OrderState::Refunding
-                | OrderState::Refunded
+            OrderState::Committed { .. } | OrderState::Paid | OrderState::Refunding | OrderState::Refunded
         )
     }
 
     /// The time at which the order's present state times out; `None` if the state has no timeout.
     pub(crate) fn deadline(&self) -> Option<Timestamp> {
         match self.state() {
-            OrderState::Opening { driven: false } => {
-                Some(self.until.min(self.opened_at().plus_ms(OPENING_GRACE_MS)))
-            }
+            OrderState::Opening { driven: false } => Some(self.until.min(self.opened_at().plus_ms(OPENING_GRACE_MS))),
             // An API server may have reported the order as held to its buyer, so the home shard does not end
             // it early.
             OrderState::Opening { driven: true } => Some(self.until),

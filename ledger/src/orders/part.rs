@@ -73,12 +73,7 @@ impl Part {
 impl Ledger {
     /// Checks that a new order with the id `new` can take over seats of the order `before`. The hold of `before` must not have expired, and
     /// this shard must be the new order's home.
-    pub(crate) fn check_new_order(
-        &self,
-        before: &Order,
-        new: OrderId,
-        now: Timestamp,
-    ) -> Result<(), Rejection> {
+    pub(crate) fn check_new_order(&self, before: &Order, new: OrderId, now: Timestamp) -> Result<(), Rejection> {
         if now >= before.until {
             return Err(Rejection::HoldExpired);
         }
@@ -164,9 +159,7 @@ impl Ledger {
             };
             let held = match remote.get(&hold.leg) {
                 Some(held) => *held,
-                None => self
-                    .seats
-                    .hold(&hold, now, &mut self.due, false, self.version)?,
+                None => self.seats.hold(&hold, now, &mut self.due, false, self.version)?,
             };
             let price_each = before.price_each;
             let held = HeldLeg { price_each, ..held };
@@ -185,12 +178,7 @@ impl Ledger {
         let order = self.orders.get_mut(&id).expect("it has the seats");
         order.set_shown_prices(shown.cloned().collect());
         let state = self.events.get(&order.event).expect("it has orders");
-        let priced = order.set_prices(
-            &state.plan,
-            &types.collect::<Vec<_>>(),
-            order.voucher(),
-            self.version,
-        );
+        let priced = order.set_prices(&state.plan, &types.collect::<Vec<_>>(), order.voucher(), self.version);
         priced.expect("the seats had these ticket types already");
     }
 }

@@ -84,9 +84,7 @@ impl Ledger {
         let Some(successor) = self.orders.get(&successor).filter(|_| earlier.is_hold()) else {
             return;
         };
-        let is_in_tour = self
-            .other_nights(earlier.event)
-            .any(|it| it.event == successor.event);
+        let is_in_tour = self.other_nights(earlier.event).any(|it| it.event == successor.event);
         let owner = earlier.pass_owner().filter(|it| it.phase > 0);
         if owner.is_some() && is_in_tour && !self.archive.is_sealed(successor.event) {
             let mut successor = successor.clone();

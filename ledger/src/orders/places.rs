@@ -66,8 +66,7 @@ impl Order {
     /// Mask of the places of a paid or refunded order whose tickets are void and were not moved to other seats.
     pub fn void_places(&self) -> PlaceMask {
         let all: PlaceMask = (0..self.place_count() as u8).collect();
-        all.without(self.valid_places())
-            .without(self.moved_places())
+        all.without(self.valid_places()).without(self.moved_places())
     }
 
     /// Mask of the places that the order had when it was opened. It excludes the places that were added later, when tickets were moved to

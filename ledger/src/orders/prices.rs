@@ -90,13 +90,7 @@ impl Order {
 
     /// The price that a ticket type had when the seats were reserved. For a type that was added to the event later, the result is its
     /// present price. `None` if the section has no such type.
-    fn shown_price(
-        &self,
-        plan: &EventPlan,
-        leg: usize,
-        section: SectionNo,
-        ticket_type: u8,
-    ) -> Option<Money> {
+    fn shown_price(&self, plan: &EventPlan, leg: usize, section: SectionNo, ticket_type: u8) -> Option<Money> {
         let Some(further) = usize::from(ticket_type).checked_sub(1) else {
             return Some(self.legs.get(leg)?.price_of(1));
         };
@@ -115,17 +109,11 @@ impl Ledger {
             return;
         };
         let sections = &state.plan.sections;
-        if sections
-            .iter()
-            .all(|section| section.type_prices.is_empty())
-        {
+        if sections.iter().all(|section| section.type_prices.is_empty()) {
             return;
         }
         let is_unpaid = |order: &Order| {
-            order.event == event
-                && order.all_held()
-                && !order.is_sold()
-                && order.shown_prices().is_empty()
+            order.event == event && order.all_held() && !order.is_sold() && order.shown_prices().is_empty()
         };
         // Each order is changed on its own, so their sequence has no effect.
         let unpaid = self

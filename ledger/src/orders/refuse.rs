@@ -29,12 +29,7 @@ impl Ledger {
 
     /// Remembers that the request `open` was refused, if the reason `why` is that its seats are taken. A repetition of the request then
     /// gets the same answer.
-    pub(super) fn remember_refusal(
-        &mut self,
-        open: &OpenOrder,
-        why: Rejection,
-        now: Timestamp,
-    ) -> Outcome {
+    pub(super) fn remember_refusal(&mut self, open: &OpenOrder, why: Rejection, now: Timestamp) -> Outcome {
         let seats_taken = matches!(
             why,
             Rejection::SeatNotAvailable { .. } | Rejection::NotEnoughSeats { .. }

@@ -33,9 +33,7 @@ impl Ledger {
         // The latest deadline that the order can get. The home shard ends it on time.
         let until = match privileges.office() {
             Some(_) => until,
-            None => self
-                .transaction_deadline()
-                .plus_ms(until.since_ms(self.clock.now)),
+            None => self.transaction_deadline().plus_ms(until.since_ms(self.clock.now)),
         };
         let order = OrderRef {
             order: open.order,
@@ -78,13 +76,8 @@ impl Ledger {
         parts: &[(OrderRef, &Part)],
     ) -> Result<RemoteLegs, Rejection> {
         self.check_unpinned(before)?;
-        let wants: Vec<_> = parts
-            .iter()
-            .map(|(order, part)| (*order, part.wants()))
-            .collect();
-        let all = wants
-            .iter()
-            .flat_map(|(order, legs)| holds(*order, legs, before.until));
+        let wants: Vec<_> = parts.iter().map(|(order, part)| (*order, part.wants())).collect();
+        let all = wants.iter().flat_map(|(order, legs)| holds(*order, legs, before.until));
         let groups = by_shard(all, self.shard);
         let keys: Vec<LegKey> = groups.values().flatten().map(|hold| hold.leg).collect();
         let grants = self.ask(groups.into_iter().map(|(shard, to)| {
@@ -105,19 +98,12 @@ impl Ledger {
             let here = self.seats.leg(order.leg_key(number));
             leg.pins_unanswered > 0 || here.is_some_and(|leg| leg.state != LegState::Held)
         });
-        if is_busy {
-            Err(Rejection::Busy)
-        } else {
-            Ok(())
-        }
+        if is_busy { Err(Rejection::Busy) } else { Ok(()) }
     }
 
     /// Checks a leg that another shard asks this shard to hold. The request must fit the event's plan, and the leg's key must be unused.
     pub(crate) fn check_new_leg(&self, hold: &HoldLeg) -> Result<(), Rejection> {
-        let state = self
-            .events
-            .get(&hold.event)
-            .ok_or(Rejection::EventUnknown)?;
+        let state = self.events.get(&hold.event).ok_or(Rejection::EventUnknown)?;
         check_group_leg(&state.plan, self.shard, &hold.want)?;
         let number = usize::from(hold.leg.leg);
         self.seats.check_unused(hold.leg.order, number..number + 1)
@@ -148,14 +134,11 @@ impl Ledger {
             }
         }
         let hold = self.with_margin(hold);
-        let sources: Vec<_> = replaced
-            .iter()
-            .map(|(leg, _)| (*leg, SeatMask(u64::MAX)))
-            .collect();
+        let sources: Vec<_> = replaced.iter().map(|(leg, _)| (*leg, SeatMask(u64::MAX))).collect();
         let missing = self.seats.missing(&hold.want, &sources);
-        let held =
-            self.seats
-                .hold_missing(&hold, missing, ceiling, now, &mut self.due, self.version)?;
+        let held = self
+            .seats
+            .hold_missing(&hold, missing, ceiling, now, &mut self.due, self.version)?;
         for (leg, _) in replaced {
             self.seats.extend(*leg, hold.until, &mut self.due);
         }
@@ -188,11 +171,7 @@ impl Ledger {
         grant: &Grant,
         now: Timestamp,
     ) {
-        let Some(held) = grant
-            .legs
-            .first()
-            .filter(|it| !self.seats.has_granted(hold.leg, it))
-        else {
+        let Some(held) = grant.legs.first().filter(|it| !self.seats.has_granted(hold.leg, it)) else {
             return;
         };
         let replaced: Vec<LegKey> = replaced.iter().map(|(leg, _)| *leg).collect();
@@ -225,13 +204,7 @@ impl Ledger {
     }
 
     /// Carries out [`Step::Regroup`]: frees the legs `from`, and holds their seats again as the legs `to`.
-    pub(crate) fn regroup(
-        &mut self,
-        from: &[LegKey],
-        to: &[HoldLeg],
-        grant: &Grant,
-        now: Timestamp,
-    ) {
+    pub(crate) fn regroup(&mut self, from: &[LegKey], to: &[HoldLeg], grant: &Grant, now: Timestamp) {
         let claims = self.seats.take_claims(from.iter().copied());
         for leg in from {
             self.seats.undo_hold(*leg, now, &mut self.due);
@@ -244,9 +217,9 @@ impl Ledger {
 
     fn hold_granted(&mut self, hold: &HoldLeg, held: &HeldLeg, now: Timestamp) {
         let hold = self.with_margin(hold);
-        let held =
-            self.seats
-                .hold_promised(&hold, held.generation, now, &mut self.due, self.version);
+        let held = self
+            .seats
+            .hold_promised(&hold, held.generation, now, &mut self.due, self.version);
         // The decision has arrived long after the order's deadline. The home shard learns of the loss if it tries to pin the leg.
         if held.is_err() {
             self.seats.refuse_future_holds(hold.leg, now);
@@ -261,16 +234,8 @@ impl Ledger {
     }
 }
 
-fn holds(
-    order: OrderRef,
-    legs: &[LegWant],
-    until: Timestamp,
-) -> impl Iterator<Item = (ShardId, HoldLeg)> + '_ {
-    let OrderRef {
-        order,
-        event,
-        buyer,
-    } = order;
+fn holds(order: OrderRef, legs: &[LegWant], until: Timestamp) -> impl Iterator<Item = (ShardId, HoldLeg)> + '_ {
+    let OrderRef { order, event, buyer } = order;
     (0..).zip(legs).map(move |(leg, LegWant { shard, want })| {
         let (leg, want) = (LegKey { order, leg }, want.clone());
         (
@@ -288,10 +253,6 @@ fn holds(
 }
 
 fn legs_in(order: &Order, shard: ShardId) -> impl Iterator<Item = (LegKey, HoldGeneration)> + '_ {
-    let legs = order
-        .legs
-        .iter()
-        .enumerate()
-        .filter(move |(_, leg)| leg.shard == shard);
+    let legs = order.legs.iter().enumerate().filter(move |(_, leg)| leg.shard == shard);
     legs.filter_map(|(number, leg)| Some((order.leg_key(number), leg.generation()?)))
 }

@@ -29,16 +29,9 @@ impl Ledger {
     ///
     /// Seats of `replaced` that are listed for resale are not counted.
     #[inline]
-    pub(super) fn limiting_phase(
-        &self,
-        open: &OpenOrder,
-        want: &Want,
-        replaced: Option<&Order>,
-    ) -> u8 {
+    pub(super) fn limiting_phase(&self, open: &OpenOrder, want: &Want, replaced: Option<&Order>) -> u8 {
         let phase = QueuePass::phase_of(open.pass);
-        let Some((order, (section, _))) = replaced
-            .filter(|_| phase > 0)
-            .and_then(|it| Some((it, want.named()?)))
+        let Some((order, (section, _))) = replaced.filter(|_| phase > 0).and_then(|it| Some((it, want.named()?)))
         else {
             return phase;
         };
@@ -57,9 +50,7 @@ impl Ledger {
                 seats.as_slice().to_vec()
             };
             // Only the shard of the seats has their listings, so another shard decides by itself.
-            if self.seats.section(key).is_none()
-                || self.adds_places(key, &seats, &order.held_legs())
-            {
+            if self.seats.section(key).is_none() || self.adds_places(key, &seats, &order.held_legs()) {
                 return phase;
             }
         }
@@ -85,12 +76,7 @@ impl Ledger {
 
     /// Whether a replacement order would take more seats of a section than it gives up. `seats` are the seats that it requests, and
     /// `replaced` are the legs of the order that it replaces. Seats that are listed for resale are not counted on either side.
-    pub(super) fn adds_places(
-        &self,
-        key: SectionKey,
-        seats: &[SeatNo],
-        replaced: &[HeldLeg],
-    ) -> bool {
+    pub(super) fn adds_places(&self, key: SectionKey, seats: &[SeatNo], replaced: &[HeldLeg]) -> bool {
         let unlisted = |seats: &[SeatNo]| self.seats.unlisted_among(key, seats);
         let freed = replaced.iter().map(|leg| match &leg.seats {
             LegSeats::Numbered(seats) if leg.section == key.section => unlisted(seats.as_slice()),
@@ -100,12 +86,7 @@ impl Ledger {
     }
 
     /// Opens an order that replaces the buyer's unpaid order `earlier`. If `earlier` has ended or is paid, there is nothing to replace.
-    pub(super) fn open_instead(
-        &mut self,
-        open: &OpenOrder,
-        earlier: OrderId,
-        now: Timestamp,
-    ) -> Outcome {
+    pub(super) fn open_instead(&mut self, open: &OpenOrder, earlier: OrderId, now: Timestamp) -> Outcome {
         let known = self.orders.get(&earlier);
         let by_office = open.office.is_some() && self.version >= version::OFFICE_ORDERS_REPLACED;
         let known = known.filter(|order| {
@@ -128,9 +109,7 @@ impl Ledger {
         self.check_unpinned(order)?;
         let order = &order.clone();
         self.check_replacement(order, open)?;
-        let legs: Vec<LegKey> = (0..order.legs.len())
-            .map(|leg| order.leg_key(leg))
-            .collect();
+        let legs: Vec<LegKey> = (0..order.legs.len()).map(|leg| order.leg_key(leg)).collect();
         let (key, seats) = (
             BuyerKey {
                 event: order.event,

@@ -4,8 +4,7 @@ use super::{Order, OrderState, ProviderTime};
 use crate::change::Change;
 use crate::clock::Rewind;
 use crate::limits::{
-    BUYER_ACTION_TIMEOUT_MS, PAYMENT_ACCEPTED_TIMEOUT_MS, PAYMENT_UNKNOWN_TIMEOUT_MS,
-    PINNING_TIMEOUT_MS,
+    BUYER_ACTION_TIMEOUT_MS, PAYMENT_ACCEPTED_TIMEOUT_MS, PAYMENT_UNKNOWN_TIMEOUT_MS, PINNING_TIMEOUT_MS,
 };
 use crate::payments::BuyerAction;
 use crate::state::Ledger;

@@ -36,8 +36,7 @@ impl SeatPrice {
     /// discounted, the field `complimentary` is `None`.
     pub(crate) fn with_terms(self, is_complimentary: bool) -> Self {
         Self {
-            complimentary: (is_complimentary || self.discount.is_positive())
-                .then_some(is_complimentary),
+            complimentary: (is_complimentary || self.discount.is_positive()).then_some(is_complimentary),
             ..self
         }
     }
@@ -48,8 +47,7 @@ impl SeatPrice {
     /// Orders made below cluster version 7 do not record this distinction. In those orders, every ticket with a full discount counts as
     /// complimentary.
     pub fn is_complimentary(self) -> bool {
-        (self.price + self.credit).is_zero()
-            && self.complimentary.unwrap_or(self.discount.is_positive())
+        (self.price + self.credit).is_zero() && self.complimentary.unwrap_or(self.discount.is_positive())
     }
 }
 

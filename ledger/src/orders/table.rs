@@ -91,11 +91,7 @@ impl OrderTable {
     }
 
     /// The orders of an event with their slots, from the slot `first` on.
-    pub(crate) fn of_event(
-        &self,
-        event: EventId,
-        first: u32,
-    ) -> impl Iterator<Item = (u32, &Order)> {
+    pub(crate) fn of_event(&self, event: EventId, first: u32) -> impl Iterator<Item = (u32, &Order)> {
         let slots = self.by_event.starting_at(event, first);
         slots.map(|slot| (slot, self.orders.at(slot)))
     }
@@ -104,17 +100,10 @@ impl OrderTable {
     pub(crate) fn of_buyer(&self, event: EventId, buyer: BuyerId) -> Vec<&Order> {
         let (key, is_own) = (buyer.0 as u32, |it: &&Order| it.buyer == buyer);
         let Some(index) = self.by_buyer.get(&event) else {
-            return self
-                .of_event(event, 0)
-                .map(|(_, it)| it)
-                .filter(is_own)
-                .collect();
+            return self.of_event(event, 0).map(|(_, it)| it).filter(is_own).collect();
         };
         let slots = index.range((key, 0)..=(key, u32::MAX));
-        slots
-            .map(|(_, slot)| self.orders.at(*slot))
-            .filter(is_own)
-            .collect()
+        slots.map(|(_, slot)| self.orders.at(*slot)).filter(is_own).collect()
     }
 
     pub(super) fn has_pass_owners(&self) -> bool {
@@ -122,11 +111,7 @@ impl OrderTable {
     }
 
     /// The orders at an event that were reserved with the queue pass of `owner` and now belong to other buyers.
-    pub(super) fn of_pass_owner(
-        &self,
-        event: EventId,
-        owner: PassOwner,
-    ) -> impl Iterator<Item = &Order> {
+    pub(super) fn of_pass_owner(&self, event: EventId, owner: PassOwner) -> impl Iterator<Item = &Order> {
         let all = (event, owner, 0)..=(event, owner, u32::MAX);
         let slots = self.by_pass_owner.range(all);
         slots.map(|(.., slot)| self.orders.at(*slot))
@@ -161,9 +146,7 @@ impl OrderTable {
     }
 
     /// Each cancelled event, together with those of its orders whose refund has not begun. The events are not sorted.
-    pub(crate) fn of_cancelled_events(
-        &self,
-    ) -> impl Iterator<Item = (EventId, impl Iterator<Item = &Order>)> {
+    pub(crate) fn of_cancelled_events(&self) -> impl Iterator<Item = (EventId, impl Iterator<Item = &Order>)> {
         self.to_end.keys().map(|&event| {
             let slots = self.to_end.starting_at(event, 0);
             (event, slots.map(|slot| self.orders.at(slot)))
@@ -184,9 +167,7 @@ impl OrderTable {
         if self.by_pass_owner != owned.collect::<BTreeSet<_>>() {
             return false;
         }
-        let orders = orders
-            .iter()
-            .filter(|it| cancelled.contains(&it.event) && can_end(it));
+        let orders = orders.iter().filter(|it| cancelled.contains(&it.event) && can_end(it));
         let mut to_end = SlotSets::default();
         for (event, slot) in orders.filter_map(|it| Some((it.event, self.orders.find(&it.id)?))) {
             to_end.insert(event, slot);

@@ -49,9 +49,7 @@ impl Order {
         if self.seat_prices().is_empty() {
             return self.legs[leg].price_of(seats.count());
         }
-        let prices = seats
-            .ordinals()
-            .filter_map(|ordinal| self.seat_price(leg, ordinal));
+        let prices = seats.ordinals().filter_map(|ordinal| self.seat_price(leg, ordinal));
         prices.fold(Money::ZERO, |sum, seat| sum.saturating_add(seat.price))
     }
 

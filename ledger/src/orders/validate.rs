@@ -11,12 +11,7 @@ use crate::version::LARGE_ORDERS;
 
 /// Checks all legs of the request `open`, and returns the number of requested tickets without extras. This number must not exceed `max`. If
 /// several checks fail, the result is the reason that [`Rejection`] lists first.
-pub(crate) fn check_order(
-    plan: &EventPlan,
-    open: &OpenOrder,
-    max: u16,
-    version: u16,
-) -> Result<u16, Rejection> {
+pub(crate) fn check_order(plan: &EventPlan, open: &OpenOrder, max: u16, version: u16) -> Result<u16, Rejection> {
     let extras = plan.extras_among(&open.legs);
     let places_max = max.saturating_add(extras);
     let checked = if version >= LARGE_ORDERS {
@@ -55,12 +50,10 @@ fn check_filled_legs(plan: &EventPlan, legs: &[LegWant], max: u16) -> Result<u16
     };
     let is_valid = |(at, LegWant { want, .. }): (usize, &LegWant)| {
         let earlier = legs[..at].iter().map(|leg| &leg.want);
-        let mut same = earlier
-            .filter(|it| named_section(it).is_some_and(|of| named_section(want) == Some(of)));
+        let mut same = earlier.filter(|it| named_section(it).is_some_and(|of| named_section(want) == Some(of)));
         is_possible(want) && same.all(|it| continues(it, want))
     };
-    if legs.is_empty() || legs.len() > LEGS_PER_ORDER_MAX || !legs.iter().enumerate().all(is_valid)
-    {
+    if legs.is_empty() || legs.len() > LEGS_PER_ORDER_MAX || !legs.iter().enumerate().all(is_valid) {
         return Err(Rejection::OrderInvalid);
     }
     count_seats(plan, legs, max)
@@ -98,12 +91,7 @@ fn count_seats(plan: &EventPlan, legs: &[LegWant], max: u16) -> Result<u16, Reje
 }
 
 /// Checks what one leg requests from `shard`.
-pub(super) fn check_leg(
-    plan: &EventPlan,
-    shard: ShardId,
-    want: &Want,
-    version: u16,
-) -> Result<(), Rejection> {
+pub(super) fn check_leg(plan: &EventPlan, shard: ShardId, want: &Want, version: u16) -> Result<(), Rejection> {
     if version < LARGE_ORDERS && !well_formed(want) {
         return Err(Rejection::OrderInvalid);
     }
@@ -111,18 +99,12 @@ pub(super) fn check_leg(
 }
 
 /// Checks one leg of a group order. It allows as many standing places as a whole order can have.
-pub(super) fn check_group_leg(
-    plan: &EventPlan,
-    shard: ShardId,
-    want: &Want,
-) -> Result<(), Rejection> {
+pub(super) fn check_group_leg(plan: &EventPlan, shard: ShardId, want: &Want) -> Result<(), Rejection> {
     if !is_possible(want) {
         return Err(Rejection::OrderInvalid);
     }
     let named = |section: SectionNo| -> Result<&SectionPlan, Rejection> {
-        let plan = plan
-            .section(section)
-            .ok_or(Rejection::SectionUnknown { section })?;
+        let plan = plan.section(section).ok_or(Rejection::SectionUnknown { section })?;
         if plan.shard == shard {
             Ok(plan)
         } else {
@@ -179,8 +161,7 @@ fn well_formed(want: &Want) -> bool {
         Want::Best { sections, .. } => {
             !sections.is_empty()
                 && sections.len() <= SECTIONS_PER_EVENT_MAX
-                && (sections.len() == 1
-                    || sections.iter().collect::<BTreeSet<_>>().len() == sections.len())
+                && (sections.len() == 1 || sections.iter().collect::<BTreeSet<_>>().len() == sections.len())
         }
     }
 }
@@ -196,9 +177,6 @@ fn named_section(want: &Want) -> Option<SectionNo> {
 fn names_a_section_twice(legs: &[LegWant]) -> bool {
     legs.iter().enumerate().any(|(i, leg)| {
         let section = named_section(&leg.want);
-        section.is_some()
-            && legs[..i]
-                .iter()
-                .any(|other| named_section(&other.want) == section)
+        section.is_some() && legs[..i].iter().any(|other| named_section(&other.want) == section)
     })
 }

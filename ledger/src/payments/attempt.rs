@@ -186,10 +186,7 @@ impl Attempt {
 
     /// Whether the refund has failed, and the buyer has not received the money since.
     pub(crate) fn is_stuck(&self) -> bool {
-        let is_over = matches!(
-            self.state,
-            AttemptState::Refunded | AttemptState::ReturnedOtherwise
-        );
+        let is_over = matches!(self.state, AttemptState::Refunded | AttemptState::ReturnedOtherwise);
         self.is_returned() && !is_over && self.refund_failures() > 0
     }
 
@@ -225,10 +222,7 @@ impl Attempt {
 
     /// Whether the refund is paused: the provider has accepted it for later, or it has failed. No call is pending meanwhile.
     pub(super) fn is_paused(&self) -> bool {
-        matches!(
-            self.state,
-            AttemptState::RefundAccepted | AttemptState::RefundFailed
-        )
+        matches!(self.state, AttemptState::RefundAccepted | AttemptState::RefundFailed)
     }
 
     /// How often the refund has failed.
@@ -266,8 +260,7 @@ impl Attempt {
         match step {
             // Only a recorded authorization leads to these two states.
             PaymentStep::Authorize => {
-                *reference == self.reference
-                    && matches!(self.state, AttemptState::Capturing | AttemptState::Captured)
+                *reference == self.reference && matches!(self.state, AttemptState::Capturing | AttemptState::Captured)
             }
             PaymentStep::Capture => self.captured && self.may_have(reference),
             PaymentStep::Cancel | PaymentStep::Refund => false,
@@ -294,17 +287,14 @@ impl Attempt {
             PaymentResult::Refused { .. } => self.apply_refused(step, live, now)?,
             PaymentResult::BuyerMustAct { .. } => self.apply_buyer_must_act(step, now)?,
             PaymentResult::Accepted { .. } => self.apply_accepted(step, now)?,
-            PaymentResult::Unknown
-                if step == PaymentStep::Authorize && planted!(UnknownIsDeclined) =>
-            {
+            PaymentResult::Unknown if step == PaymentStep::Authorize && planted!(UnknownIsDeclined) => {
                 self.apply_refused(step, live, now)?
             }
             PaymentResult::Unknown => self.apply_unknown(step)?,
         };
         // No provider has stated a provisional id below cluster version 6.
         if let Some(reference) = result.reference()
-            && (self.reference.is_empty()
-                || !self.reference.has_payment_id() && reference.has_payment_id())
+            && (self.reference.is_empty() || !self.reference.has_payment_id() && reference.has_payment_id())
         {
             self.reference = reference.clone();
         }
@@ -317,10 +307,7 @@ impl Attempt {
     fn apply_done(&mut self, step: PaymentStep, live: bool, now: Timestamp) -> Option<OrderEffect> {
         use AttemptState as State;
         match (step, self.state) {
-            (
-                PaymentStep::Authorize,
-                State::Authorizing | State::Resuming | State::AwaitingBuyer,
-            ) => {
+            (PaymentStep::Authorize, State::Authorizing | State::Resuming | State::AwaitingBuyer) => {
                 self.enter(State::Capturing, now);
                 Some(OrderEffect::Authorized)
             }
@@ -343,10 +330,9 @@ impl Attempt {
                 Some(OrderEffect::Captured)
             }
             // Captured although the capture was refused first, or although the order has ended: refund.
-            (
-                PaymentStep::Capture,
-                State::Declined | State::Cancelling | State::Cancelled | State::Settled,
-            ) if !live => {
+            (PaymentStep::Capture, State::Declined | State::Cancelling | State::Cancelled | State::Settled)
+                if !live =>
+            {
                 self.captured = true;
                 self.enter(State::Refunding, now);
                 Some(OrderEffect::None)
@@ -389,18 +375,10 @@ impl Attempt {
         }
     }
 
-    fn apply_refused(
-        &mut self,
-        step: PaymentStep,
-        live: bool,
-        now: Timestamp,
-    ) -> Option<OrderEffect> {
+    fn apply_refused(&mut self, step: PaymentStep, live: bool, now: Timestamp) -> Option<OrderEffect> {
         use AttemptState as State;
         match (step, self.state) {
-            (
-                PaymentStep::Authorize,
-                State::Authorizing | State::Resuming | State::AwaitingBuyer,
-            ) => {
+            (PaymentStep::Authorize, State::Authorizing | State::Resuming | State::AwaitingBuyer) => {
                 self.enter(State::Declined, now);
                 Some(OrderEffect::Declined)
             }
@@ -448,9 +426,7 @@ impl Attempt {
                 self.enter(State::AwaitingBuyer, now);
                 Some(OrderEffect::BuyerMustAct)
             }
-            (PaymentStep::Authorize, State::AwaitingBuyer | State::Cancelling) => {
-                Some(OrderEffect::None)
-            }
+            (PaymentStep::Authorize, State::AwaitingBuyer | State::Cancelling) => Some(OrderEffect::None),
             // The buyer could still confirm a payment whose order has ended.
             (PaymentStep::Authorize, State::Cancelled | State::Settled) => {
                 self.enter(State::Cancelling, now);

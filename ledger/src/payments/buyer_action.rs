@@ -10,8 +10,8 @@ use crate::change::Change;
 use crate::command::CloseReason;
 use crate::ids::*;
 use crate::limits::{
-    BUYER_ACTION_TIMEOUT_MS, PAYMENT_ACCEPTED_TIMEOUT_MS, PAYMENT_ATTEMPTS_MAX,
-    PAYMENT_METHOD_BYTES_MAX, PAYMENT_UNKNOWN_TIMEOUT_MS,
+    BUYER_ACTION_TIMEOUT_MS, PAYMENT_ACCEPTED_TIMEOUT_MS, PAYMENT_ATTEMPTS_MAX, PAYMENT_METHOD_BYTES_MAX,
+    PAYMENT_UNKNOWN_TIMEOUT_MS,
 };
 use crate::orders::OrderState;
 use crate::outcome::{Outcome, Rejection};
@@ -20,9 +20,7 @@ use crate::version;
 
 impl Ledger {
     pub(super) fn await_buyer(&mut self, id: OrderId, result: &PaymentResult, now: Timestamp) {
-        let (Some(order), PaymentResult::BuyerMustAct { action, .. }) =
-            (self.orders.get_mut(&id), result)
-        else {
+        let (Some(order), PaymentResult::BuyerMustAct { action, .. }) = (self.orders.get_mut(&id), result) else {
             return;
         };
         let latest = order.until.plus_ms(BUYER_ACTION_TIMEOUT_MS);
@@ -71,13 +69,7 @@ impl Ledger {
 
     /// Handles [`Command::ResumePayment`](crate::Command::ResumePayment): asks the payment provider for the outcome of a payment that
     /// needed the buyer's confirmation, such as 3-D Secure.
-    pub(crate) fn resume_payment(
-        &mut self,
-        id: OrderId,
-        buyer: BuyerId,
-        proof: &str,
-        now: Timestamp,
-    ) -> Outcome {
+    pub(crate) fn resume_payment(&mut self, id: OrderId, buyer: BuyerId, proof: &str, now: Timestamp) -> Outcome {
         if proof.len() > PAYMENT_METHOD_BYTES_MAX {
             return Err(Rejection::TextTooLong);
         }
@@ -88,12 +80,7 @@ impl Ledger {
     }
 
     /// Handles [`Command::AbandonPayment`](crate::Command::AbandonPayment): cancels a payment that waits for its buyer's confirmation.
-    pub(crate) fn abandon_payment(
-        &mut self,
-        id: OrderId,
-        buyer: BuyerId,
-        now: Timestamp,
-    ) -> Outcome {
+    pub(crate) fn abandon_payment(&mut self, id: OrderId, buyer: BuyerId, now: Timestamp) -> Outcome {
         if self.is_awaiting(id, buyer)? {
             self.cancel_payment(id, now);
         }

@@ -46,9 +46,9 @@ impl PaymentResult {
     /// The provider's id of the payment, if the result states it.
     pub fn reference(&self) -> Option<&PaymentRef> {
         match self {
-            Self::Done { reference }
-            | Self::BuyerMustAct { reference, .. }
-            | Self::Accepted { reference } => Some(reference),
+            Self::Done { reference } | Self::BuyerMustAct { reference, .. } | Self::Accepted { reference } => {
+                Some(reference)
+            }
             Self::Refused { .. } | Self::Unknown => None,
         }
     }

@@ -51,12 +51,7 @@ impl Ledger {
     /// `new` has recorded so far.
     ///
     /// Example: the result is `true` if `order` has assigned 30 of a chargeback to `new`, and `known` is still 0.
-    pub fn may_have_unrecorded_loss(
-        &self,
-        order: &Order,
-        new: OrderId,
-        known: CarriedLoss,
-    ) -> bool {
+    pub fn may_have_unrecorded_loss(&self, order: &Order, new: OrderId, known: CarriedLoss) -> bool {
         let Some(link) = order.later_exchanges().find(|link| link.order == new) else {
             return false;
         };
@@ -75,10 +70,8 @@ impl Ledger {
     ///
     /// Example: of a payment of 100, an exchange has moved 50 to `new`. After a chargeback of 20, the result is `true`.
     pub fn has_loss_beside(&self, order: &Order, new: OrderId) -> bool {
-        let has_loss = self.is_disputed(order.id)
-            || order
-                .later_exchanges()
-                .any(|link| link.loss.returned().is_positive());
+        let has_loss =
+            self.is_disputed(order.id) || order.later_exchanges().any(|link| link.loss.returned().is_positive());
         order.later_exchanges().any(|link| {
             link.order == new
                 && self.carried_by(order, link) > link.loss.disputed()
@@ -93,12 +86,7 @@ impl Ledger {
     ///
     /// If `less_disputes` is set, money that disputes have taken is subtracted. Example: an exchange has moved 50, and a chargeback has
     /// taken 30 of them. The result is 20 with `less_disputes`, and 50 without.
-    pub(crate) fn shares(
-        &self,
-        order: &Order,
-        carried: &[CarriedMoney],
-        less_disputes: bool,
-    ) -> Vec<Share> {
+    pub(crate) fn shares(&self, order: &Order, carried: &[CarriedMoney], less_disputes: bool) -> Vec<Share> {
         let share = |link: &ExchangeLink| {
             let disputed = if less_disputes {
                 link.loss.disputed()
@@ -132,15 +120,10 @@ impl Ledger {
 
     /// The parts of an order's payment that the exchange `link` has moved to its new order, with their amounts. Parts that were refunded
     /// afterwards are left out.
-    pub(crate) fn carried_parts(
-        &self,
-        order: &Order,
-        link: &ExchangeLink,
-    ) -> Vec<(AttemptKey, Money)> {
+    pub(crate) fn carried_parts(&self, order: &Order, link: &ExchangeLink) -> Vec<(AttemptKey, Money)> {
         let is_carried = |part: &Attempt| {
             part.rare.refund().is_some_and(|it| {
-                (it.paid_by, it.seats, it.in_dashboard)
-                    == (Some(Account::Exchanges), link.places, false)
+                (it.paid_by, it.seats, it.in_dashboard) == (Some(Account::Exchanges), link.places, false)
             })
         };
         let parts = self.parts_of_payment(order);
@@ -173,8 +156,7 @@ impl Ledger {
             owed: self.open_claims(order),
             held: sum(&[Captured]),
             // A dispute is set against a refund in progress only if that refund fails.
-            other: sum(&[Refunding, RefundAccepted]) + sum(&AttemptState::UNPAID)
-                - self.open_claims(order)
+            other: sum(&[Refunding, RefundAccepted]) + sum(&AttemptState::UNPAID) - self.open_claims(order)
                 + if failed.is_positive() {
                     sum(&[Kept])
                 } else {
@@ -191,10 +173,7 @@ impl Ledger {
         let (own_kept, kept) = Share::divide(disputed, own_covering, &covering);
         let uncovered = disputed - own_kept.total() - kept.iter().sum::<Money>();
         let (_, added) = Share::divide(uncovered, own_left, &left);
-        let amounts = kept
-            .into_iter()
-            .zip(added)
-            .map(|(kept, added)| kept + added);
+        let amounts = kept.into_iter().zip(added).map(|(kept, added)| kept + added);
         let loss = |(amount, link): (Money, &ExchangeLink)| {
             let mut loss = link.loss;
             loss.failed = amount.min(failed);
@@ -229,8 +208,7 @@ impl Ledger {
         let order = self.orders.get(&id).ok_or(Rejection::OrderUnknown)?;
         let payer = self.dashboard_payer(order);
         let links = order.later_exchanges().zip(amounts);
-        let links =
-            links.map(|(link, amount)| (self.carried_parts(order, link), link.places, *amount));
+        let links = links.map(|(link, amount)| (self.carried_parts(order, link), link.places, *amount));
         for (parts, places, mut amount) in links.collect::<Vec<_>>() {
             for (part, _) in parts {
                 amount -= self.take_from_payment(part, amount, AttemptState::Refunded, |it| {
@@ -239,9 +217,7 @@ impl Ledger {
             }
         }
         let mut amounts = amounts.iter();
-        self.change_carried_losses(id, |loss| {
-            loss.refunded += amounts.next().copied().unwrap_or_default()
-        });
+        self.change_carried_losses(id, |loss| loss.refunded += amounts.next().copied().unwrap_or_default());
         Ok(())
     }
 
@@ -250,11 +226,7 @@ impl Ledger {
     ///
     /// At most `amount` is moved, from the refunded payment part `key`. The result is the amount moved. Example: a refund of 50 had taken
     /// 20 from the new order and then fails, so the result is 20.
-    pub(crate) fn uncarry_refund(
-        &mut self,
-        key: AttemptKey,
-        amount: Money,
-    ) -> Result<Money, Rejection> {
+    pub(crate) fn uncarry_refund(&mut self, key: AttemptKey, amount: Money) -> Result<Money, Rejection> {
         let find = || {
             let (order, part) = (self.orders.get(&key.order)?, self.payments.get(key)?);
             let refund = part.rare.refund().filter(|it| {
@@ -295,17 +267,14 @@ impl Ledger {
             let parts = parts.map(|(key, part)| (key, part.rare.refund().cloned()));
             parts.collect::<Vec<_>>().into_iter().rev()
         };
-        let is_refunded = |it: &Attempt| {
-            it.state == AttemptState::Refunded
-                && it.rare.refund().is_none_or(|it| it.paid_by.is_none())
+        let is_refunded =
+            |it: &Attempt| it.state == AttemptState::Refunded && it.rare.refund().is_none_or(|it| it.paid_by.is_none());
+        let undo = |ledger: &mut Self, (key, details): (_, Option<RefundDetails>), amount, state| {
+            ledger.take_from_payment(key, amount, state, |it| {
+                *it = details.unwrap_or_default();
+                it.in_dashboard = false;
+            })
         };
-        let undo =
-            |ledger: &mut Self, (key, details): (_, Option<RefundDetails>), amount, state| {
-                ledger.take_from_payment(key, amount, state, |it| {
-                    *it = details.unwrap_or_default();
-                    it.in_dashboard = false;
-                })
-            };
         for part in parts(self, Attempt::is_refunded_twice) {
             amount -= undo(self, part, amount, AttemptState::ReturnedOtherwise)?;
         }
@@ -323,11 +292,7 @@ impl Ledger {
 
     /// Calls `change` once for each exchange of an order's tickets, oldest exchange first. `change` can edit the record of how much of the
     /// exchanged money was later lost to disputes and refunds.
-    pub(crate) fn change_carried_losses(
-        &mut self,
-        id: OrderId,
-        change: impl FnMut(&mut CarriedLoss),
-    ) {
+    pub(crate) fn change_carried_losses(&mut self, id: OrderId, change: impl FnMut(&mut CarriedLoss)) {
         let order = self.orders.get_mut(&id);
         if let Some(order) = order.filter(|_| self.version >= version::LOSSES_CARRIED) {
             order.change_losses(|link| !link.places.is_empty(), change);
@@ -353,12 +318,9 @@ impl Ledger {
             return Err(Rejection::PaymentStale);
         }
         let own = self.payments.get(order.payment_key());
-        let price = self
-            .original_price(order.payment_key())
-            .map(|(price, _)| price);
+        let price = self.original_price(order.payment_key()).map(|(price, _)| price);
         let price = price.filter(|_| own.is_some_and(|it| it.account() == Account::Exchanges));
-        if loss.disputed().saturating_add(loss.returned()) > price.unwrap_or_default()
-            || loss.cancelled > loss.refunded
+        if loss.disputed().saturating_add(loss.returned()) > price.unwrap_or_default() || loss.cancelled > loss.refunded
         {
             return Err(Rejection::OrderInvalid);
         }
@@ -390,16 +352,12 @@ impl Ledger {
         ] {
             match (before, amount) {
                 (Money::ZERO, Money::ZERO) => continue,
-                (_, Money::ZERO) => {
-                    self.set_dispute(id, name, DisputeStatus::Won, before, &report.reason)
-                }
+                (_, Money::ZERO) => self.set_dispute(id, name, DisputeStatus::Won, before, &report.reason),
                 _ => self.set_dispute(id, name, status, amount, &report.reason),
             }
             begun.extend((before.is_zero()).then_some(status));
         }
-        if cancelled.is_positive()
-            || (known.charged_back, known.failed) != (loss.charged_back, loss.failed)
-        {
+        if cancelled.is_positive() || (known.charged_back, known.failed) != (loss.charged_back, loss.failed) {
             self.settle_disputes(id, &report.carried);
         }
         for status in begun {

@@ -55,8 +55,7 @@ impl Ledger {
                     .expect("a pinned leg can be sold, because no deadline ends a pin");
                 order.set_sold(number);
             } else {
-                self.outboxes
-                    .send(order.legs[number].shard, Message::Sell { leg });
+                self.outboxes.send(order.legs[number].shard, Message::Sell { leg });
             }
         }
         self.on_seats_sold(prepared, now);
@@ -68,11 +67,7 @@ impl Ledger {
     /// Defers the present command until other shards have prepared their part of an order's commit, for example the refund to the seller of
     /// a resale ticket. Returns `Busy` until those shards have answered. A shard's refusal is not an error here, because [`Self::commit`]
     /// handles it.
-    pub(super) fn wait_for_commit_steps(
-        &mut self,
-        id: OrderId,
-        now: Timestamp,
-    ) -> Result<(), Rejection> {
+    pub(super) fn wait_for_commit_steps(&mut self, id: OrderId, now: Timestamp) -> Result<(), Rejection> {
         if self.commit_may_ask(id) && matches!(self.prepare_commit(id, now), Err(Rejection::Busy)) {
             Err(Rejection::Busy)
         } else {

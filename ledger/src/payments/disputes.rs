@@ -18,9 +18,7 @@ use crate::Money;
 use crate::exchanges::CarriedMoney;
 use crate::ids::*;
 use crate::journal::Account;
-use crate::limits::{
-    DISPUTES_PER_ORDER_MAX, PROVIDER_REFERENCE_BYTES_MAX, REFUND_REASON_BYTES_MAX,
-};
+use crate::limits::{DISPUTES_PER_ORDER_MAX, PROVIDER_REFERENCE_BYTES_MAX, REFUND_REASON_BYTES_MAX};
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
 use crate::state::Ledger;
@@ -51,9 +49,7 @@ impl Ledger {
 
     /// The dispute of an order that has this id at the provider, if it was reported.
     pub fn dispute(&self, order: OrderId, id: &str) -> Option<&Dispute> {
-        self.disputes_of(order)
-            .iter()
-            .find(|it| it.id.as_str() == id)
+        self.disputes_of(order).iter().find(|it| it.id.as_str() == id)
     }
 
     /// Whether the order has a chargeback or a bounce that was not reversed.
@@ -76,9 +72,7 @@ impl Ledger {
         let id = report.order;
         let amount = self.check_dispute(report)?;
         self.begin_posting(id);
-        let known = self
-            .dispute(id, &report.id)
-            .map(|it| (it.status, it.amount));
+        let known = self.dispute(id, &report.id).map(|it| (it.status, it.amount));
         self.set_dispute(id, &report.id, report.status, amount, &report.reason);
         let disputes = self.disputes.get_mut(&id).filter(|_| known.is_none());
         if let Some(new) = disputes.and_then(|it| it.last_mut()) {
@@ -86,16 +80,13 @@ impl Ledger {
         }
         let was = known.map(|(status, _)| status);
         // A dispute that an earlier release has recorded reaches the order's exchanges with its next report.
-        let is_open = self.version >= version::LOSSES_CARRIED
-            && self.uncovered_disputes(self.paid_order(id)?).is_positive();
+        let is_open =
+            self.version >= version::LOSSES_CARRIED && self.uncovered_disputes(self.paid_order(id)?).is_positive();
         if known == Some((report.status, amount)) && !is_open {
             return self.payment_acceptance(id);
         }
         probes::reached(probes::Mark::DisputeRecorded);
-        if was.is_some()
-            && report.status == DisputeStatus::Won
-            && self.version < version::PROVIDER_AMOUNTS
-        {
+        if was.is_some() && report.status == DisputeStatus::Won && self.version < version::PROVIDER_AMOUNTS {
             self.uncover_disputes(id, Money::MAX);
         }
         self.settle_disputes(id, &report.carried);
@@ -106,14 +97,7 @@ impl Ledger {
     }
 
     /// Adds the dispute with the provider's id `name` to an order, or updates its status and amount.
-    pub(crate) fn set_dispute(
-        &mut self,
-        id: OrderId,
-        name: &str,
-        status: DisputeStatus,
-        amount: Money,
-        reason: &str,
-    ) {
+    pub(crate) fn set_dispute(&mut self, id: OrderId, name: &str, status: DisputeStatus, amount: Money, reason: &str) {
         let disputes = self.disputes.entry(id).or_default();
         match disputes.iter_mut().find(|it| it.id.as_str() == name) {
             Some(known) => {
@@ -138,9 +122,7 @@ impl Ledger {
         self.carry_disputes(id, carried);
         let order = self.orders.get(&id);
         if let Some(order) = order.filter(|_| self.version >= version::PROVIDER_AMOUNTS) {
-            let excess = self
-                .covered_amount(order)
-                .saturating_sub(self.disputed_amount(id));
+            let excess = self.covered_amount(order).saturating_sub(self.disputed_amount(id));
             self.uncover_disputes(id, excess);
         }
         self.cover_disputes(id);
@@ -216,8 +198,7 @@ impl Ledger {
             return Err(Rejection::PaymentStale);
         }
         let has_amounts = self.version >= version::PROVIDER_AMOUNTS;
-        let is_exact =
-            has_amounts && report.amount.is_positive() && report.status != DisputeStatus::Won;
+        let is_exact = has_amounts && report.amount.is_positive() && report.status != DisputeStatus::Won;
         match (known.map(|it| (it.status, it.amount)), report.status) {
             (Some((known, _)), reported) if known == reported && is_exact => {}
             (Some((known, amount)), reported) if known == reported => return Ok(amount),
@@ -240,10 +221,7 @@ impl Ledger {
             DisputeStatus::ChargedBack => report.amount.min(price.saturating_sub(disputed)),
             DisputeStatus::Bounced => self.unrefunded(order).saturating_sub(disputed),
         };
-        amount
-            .is_positive()
-            .then_some(amount)
-            .ok_or(Rejection::PaymentStale)
+        amount.is_positive().then_some(amount).ok_or(Rejection::PaymentStale)
     }
 
     /// How much of an order's disputed amount is already deducted, either from its own payment or from new orders for which its tickets
@@ -280,10 +258,7 @@ impl Ledger {
 
     /// The payments from which an order's disputes can be deducted: the order's own payment, and the parts that were split off it. If a
     /// dispute reverses an additional bank transfer that a clerk had recorded, the order's surcharges are included too.
-    fn disputable_parts<'a>(
-        &'a self,
-        order: &'a Order,
-    ) -> impl Iterator<Item = (AttemptKey, &'a Attempt)> {
+    fn disputable_parts<'a>(&'a self, order: &'a Order) -> impl Iterator<Item = (AttemptKey, &'a Attempt)> {
         let mut disputes = self.disputes_of(order.id).iter();
         let has_bank_debit = disputes.any(|it| it.transfer_clerk.is_some());
         let surcharges = self.payments.surcharges(order);
@@ -305,9 +280,7 @@ impl Ledger {
     fn sum_of_disputes(&self, order: OrderId, is_wanted: impl Fn(&Dispute) -> bool) -> Money {
         let disputes = self.disputes_of(order).iter();
         let taken = disputes.filter(|it| it.status != DisputeStatus::Won && is_wanted(it));
-        taken.fold(Money::ZERO, |sum, dispute| {
-            sum.saturating_add(dispute.amount)
-        })
+        taken.fold(Money::ZERO, |sum, dispute| sum.saturating_add(dispute.amount))
     }
 
     /// Reduces the amount of a bounced payment after a refund that was in progress has succeeded. Example: a payment of 100 has bounced,
@@ -320,18 +293,13 @@ impl Ledger {
         let Some(order) = self.orders.get(&id).filter(is_bounced) else {
             return;
         };
-        let excess = self
-            .taken_from_payment(id)
-            .saturating_sub(self.unrefunded(order));
+        let excess = self.taken_from_payment(id).saturating_sub(self.unrefunded(order));
         let payment = self.payments.get(order.payment_key());
         let is_open_ended = |it: &Dispute| {
-            self.version < version::PROVIDER_AMOUNTS
-                || payment.is_some_and(|paid| *paid.reference == *it.id.as_str())
+            self.version < version::PROVIDER_AMOUNTS || payment.is_some_and(|paid| *paid.reference == *it.id.as_str())
         };
         let mut disputes = self.disputes.get_mut(&id).into_iter().flatten();
-        if let Some(bounce) =
-            disputes.find(|it| it.status == DisputeStatus::Bounced && is_open_ended(it))
-        {
+        if let Some(bounce) = disputes.find(|it| it.status == DisputeStatus::Bounced && is_open_ended(it)) {
             bounce.amount = bounce.amount.saturating_sub(excess);
         }
         self.on_disputes_covered(id);

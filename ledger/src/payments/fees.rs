@@ -97,11 +97,7 @@ impl Ledger {
 
     /// Retains `amount` of a return fee from the surcharges that were paid for an order. This is needed when too little is left of the
     /// order's original payment. Example: the fee is 5 and only 3 are left of the payment, so 2 are retained from the surcharges.
-    fn retain_fee_from_surcharges(
-        &mut self,
-        id: OrderId,
-        mut amount: Money,
-    ) -> Result<(), Rejection> {
+    fn retain_fee_from_surcharges(&mut self, id: OrderId, mut amount: Money) -> Result<(), Rejection> {
         let Some(order) = self.orders.get(&id) else {
             return Ok(());
         };

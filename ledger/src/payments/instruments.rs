@@ -43,8 +43,7 @@ impl Instruments {
     /// Stops counting an order's seats for its card, because the order has ended unpaid or was refunded.
     pub(crate) fn forget(&mut self, order: OrderId) -> Option<Paid> {
         let paid = self.orders.remove(&order)?;
-        self.changed
-            .push((paid.event, Counter::card(paid.instrument)));
+        self.changed.push((paid.event, Counter::card(paid.instrument)));
         let key = (paid.event, paid.instrument);
         let left = self.seats(paid.event, paid.instrument) - u32::from(paid.seats);
         match left {
@@ -60,8 +59,7 @@ impl Instruments {
 
     pub(crate) fn restore(&mut self, order: OrderId, paid: Paid) {
         self.orders.insert(order, paid);
-        self.changed
-            .push((paid.event, Counter::card(paid.instrument)));
+        self.changed.push((paid.event, Counter::card(paid.instrument)));
         let seats = self.seats.entry((paid.event, paid.instrument)).or_default();
         *seats += u32::from(paid.seats);
     }

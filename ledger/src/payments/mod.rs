@@ -70,13 +70,8 @@ pub use kept_share::{WHOLE, kept_part};
 pub use kind::PaymentKind;
 pub(crate) use partial_refund::{place_mask, seats_of_tickets, unreturned_seats};
 pub use rare_fields::{RareFields, RefundDetails};
-pub use reference::{
-    DEFAULT_ACCOUNT, PROVISIONAL, PaymentRef, RefundCall, RefundReport, unless_default,
-};
-pub use refunds::{
-    Claim, ClaimTry, Doubt, Purpose, RecordRefunds, Refund, RefundError, RefundStatus,
-    ReportedRefund,
-};
+pub use reference::{DEFAULT_ACCOUNT, PROVISIONAL, PaymentRef, RefundCall, RefundReport, unless_default};
+pub use refunds::{Claim, ClaimTry, Doubt, Purpose, RecordRefunds, Refund, RefundError, RefundStatus, ReportedRefund};
 pub(crate) use share::{OwnMoney, Share};
 pub use suspension_types::{RecordSuspension, Suspension, SuspensionCause};
 pub(crate) use table::Payments;

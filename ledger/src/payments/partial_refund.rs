@@ -20,12 +20,7 @@ use crate::{Money, PlaceMask};
 impl Ledger {
     /// Handles [`Command::RefundTickets`](crate::Command::RefundTickets): refunds single tickets of a paid order without a fee,
     /// and frees their seats.
-    pub(crate) fn refund_tickets(
-        &mut self,
-        id: OrderId,
-        tickets: &[TicketId],
-        now: Timestamp,
-    ) -> Outcome {
+    pub(crate) fn refund_tickets(&mut self, id: OrderId, tickets: &[TicketId], now: Timestamp) -> Outcome {
         self.refund_tickets_less_fee(id, tickets, Fee::default(), now)
     }
 
@@ -65,9 +60,7 @@ impl Ledger {
             self.check_payment_numbers(order)?;
         }
         let is_rest = seats == order.seat_count();
-        let prices = (0..)
-            .zip(&chosen)
-            .map(|(leg, seats)| order.price_of(leg, *seats));
+        let prices = (0..).zip(&chosen).map(|(leg, seats)| order.price_of(leg, *seats));
         let amount: Money = prices.sum();
         let left = order.amount().saturating_sub(amount);
         let claim = self.claim_for(order, returned_places, kept);
@@ -87,8 +80,7 @@ impl Ledger {
         let with_voucher = order
             .voucher()
             .map_or(PlaceMask::NONE, |used| used.places.among(returned_places));
-        self.vouchers
-            .give_back(order, u32::from(with_voucher.count()));
+        self.vouchers.give_back(order, u32::from(with_voucher.count()));
         self.on_tickets_refunded(id, returned_places, fee.share);
         let order = self.orders.get(&id).expect("it was found above");
         let buyer = BuyerKey {
@@ -113,8 +105,7 @@ impl Ledger {
                 self.seats
                     .return_seats(leg, seats, now, &mut self.tickets, &mut self.due);
             } else {
-                self.outboxes
-                    .send(shard, Message::ReturnSeats { leg, seats });
+                self.outboxes.send(shard, Message::ReturnSeats { leg, seats });
             }
         }
         self.payment_acceptance(id)
@@ -147,9 +138,7 @@ impl Ledger {
                 .get(key)
                 .map(|it| it.refund_state(self.version, self.new_refund_call(id)))
             {
-                self.take_from_payment(key, amount, state, |it| {
-                    (it.seats, it.claim) = (named, claim)
-                })?;
+                self.take_from_payment(key, amount, state, |it| (it.seats, it.claim) = (named, claim))?;
             }
         }
         Ok(())
@@ -157,10 +146,7 @@ impl Ledger {
 }
 
 /// The seats of these tickets, as one mask per leg of the order. Rejects a ticket that the order does not have.
-pub(crate) fn seats_of_tickets(
-    order: &Order,
-    tickets: &[TicketId],
-) -> Result<Vec<SeatMask>, Rejection> {
+pub(crate) fn seats_of_tickets(order: &Order, tickets: &[TicketId]) -> Result<Vec<SeatMask>, Rejection> {
     let mut named = vec![SeatMask::default(); order.legs.len()];
     for ticket in tickets {
         let (leg, ordinal) = order.place_of(*ticket).ok_or(Rejection::TicketUnknown)?;

@@ -30,10 +30,7 @@ impl Order {
 impl Payments {
     /// All money that was captured for an order, as stored payment attempts. The checkout payments come first, then the surcharges, and
     /// then the parts that were split off a payment, for example by partial refunds.
-    pub(crate) fn of_order(
-        &self,
-        order: &Order,
-    ) -> impl Iterator<Item = (AttemptKey, &Attempt)> + use<'_> {
+    pub(crate) fn of_order(&self, order: &Order) -> impl Iterator<Item = (AttemptKey, &Attempt)> + use<'_> {
         let id = order.id;
         let key = move |attempt| AttemptKey { order: id, attempt };
         let find = |key| Some((key, self.get(key)?));
@@ -69,12 +66,7 @@ impl Payments {
 
     /// Moves up to `amount` from a part back to the payment from which it was split, and returns the amount moved. Example: moving 20 turns
     /// a payment of 70 and a part of 30 into 90 and 10. Nothing is moved unless the payment is in the state `Captured`.
-    pub(crate) fn merge_back(
-        &mut self,
-        part: AttemptKey,
-        paid: AttemptKey,
-        amount: Money,
-    ) -> Money {
+    pub(crate) fn merge_back(&mut self, part: AttemptKey, paid: AttemptKey, amount: Money) -> Money {
         let is_captured = |paid: &Attempt| paid.state == AttemptState::Captured;
         if !self.get(paid).is_some_and(is_captured) {
             return Money::ZERO;
@@ -84,9 +76,7 @@ impl Payments {
 
     /// Moves up to `amount` between two records of one payment, and returns the amount moved.
     pub(super) fn move_amount(&mut self, from: AttemptKey, to: AttemptKey, amount: Money) -> Money {
-        let amount = self
-            .get(from)
-            .map_or(Money::ZERO, |part| part.amount.min(amount));
+        let amount = self.get(from).map_or(Money::ZERO, |part| part.amount.min(amount));
         self.change(from, |part| part.amount -= amount);
         self.change(to, |paid| paid.amount += amount);
         amount
@@ -116,10 +106,7 @@ impl Ledger {
 
     /// The records of an order's checkout payment: the latest payment attempt, and the parts that were split off a payment, for example by
     /// a partial refund.
-    pub(crate) fn parts_of_payment<'a>(
-        &'a self,
-        order: &'a Order,
-    ) -> impl Iterator<Item = (AttemptKey, &'a Attempt)> {
+    pub(crate) fn parts_of_payment<'a>(&'a self, order: &'a Order) -> impl Iterator<Item = (AttemptKey, &'a Attempt)> {
         let attempts = self.payments.of_order(order);
         attempts.filter(|(key, _)| key.attempt == order.attempts || key.kind() == PaymentKind::Part)
     }
@@ -168,9 +155,7 @@ impl Ledger {
         };
         let amount = amount.min(source.amount);
         let offset = match state {
-            AttemptState::Refunding | AttemptState::RefundSuspended => {
-                self.refund_key_offset(key.order)
-            }
+            AttemptState::Refunding | AttemptState::RefundSuspended => self.refund_key_offset(key.order),
             _ => 0,
         };
         let describe = |refund: &mut RefundDetails| {
@@ -210,10 +195,7 @@ impl Ledger {
         let is_unknown = self.refund_of_claim(key).is_some();
         self.payments.change(key, |claim| {
             // Below cluster version 8, an unanswered call has left only the flag.
-            let is_old = claim
-                .rare
-                .refund()
-                .is_none_or(|it| it.claim == Claim::default());
+            let is_old = claim.rare.refund().is_none_or(|it| it.claim == Claim::default());
             claim.rare.change_refund(|it| it.request = request);
             if is_unknown || is_old && claim.unknown {
                 claim.enter(AttemptState::Owed, now);

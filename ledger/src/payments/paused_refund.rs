@@ -66,10 +66,7 @@ impl Ledger {
             return Err(Rejection::PaymentStale);
         }
         // No provider takes part in a payout.
-        if !attempt.is_online()
-            && attempt.state == AttemptState::Refunded
-            && self.version >= version::JOURNAL
-        {
+        if !attempt.is_online() && attempt.state == AttemptState::Refunded && self.version >= version::JOURNAL {
             return Err(Rejection::PaymentStale);
         }
         match (result, attempt.state) {
@@ -98,13 +95,10 @@ impl Ledger {
         if self.has_reported_refund(key) {
             return Err(Rejection::PaymentStale);
         }
-        let is_meant =
-            |it: &&Attempt| it.opened_s.fits(Some(opened_s)) && it.refund_failures() == failures;
+        let is_meant = |it: &&Attempt| it.opened_s.fits(Some(opened_s)) && it.refund_failures() == failures;
         let meant = self.payments.get(key).filter(is_meant);
         let meant = meant.filter(|it| it.is_online() && self.version >= version::PROVIDER_AMOUNTS);
-        let (amount, is_second) = meant.map_or((Money::ZERO, false), |it| {
-            (it.amount, it.is_refunded_twice())
-        });
+        let (amount, is_second) = meant.map_or((Money::ZERO, false), |it| (it.amount, it.is_refunded_twice()));
         // The buyer has this money already, so nothing is owed.
         if is_second {
             self.begin_posting(key.order);
@@ -125,13 +119,7 @@ impl Ledger {
             }
         }
         let reason = reason.to_owned();
-        let acceptance = self.record_refund(
-            key,
-            opened_s,
-            failures,
-            &PaymentResult::Refused { reason },
-            now,
-        )?;
+        let acceptance = self.record_refund(key, opened_s, failures, &PaymentResult::Refused { reason }, now)?;
         if self.owe_failed_refund(key, now) {
             self.on_refund_failed(key.order);
         }
@@ -141,13 +129,8 @@ impl Ledger {
     /// Whether a stored refund pays this part, so that only a report about that refund can change it.
     fn has_reported_refund(&self, key: AttemptKey) -> bool {
         self.version >= version::REFUND_FACTS
-            && (self
-                .payments
-                .get(key)
-                .is_some_and(Attempt::is_foreign_refund)
-                || self
-                    .refund_of_claim(key)
-                    .is_some_and(|it| it.status.is_live()))
+            && (self.payments.get(key).is_some_and(Attempt::is_foreign_refund)
+                || self.refund_of_claim(key).is_some_and(|it| it.status.is_live()))
     }
 
     /// Turns the failed refunds of all paid orders into debts after a restore or a repair. In the lost entries, staff may have paid them in
@@ -187,12 +170,7 @@ impl Ledger {
         self.refund_acceptance(key)
     }
 
-    pub(super) fn refund_failed(
-        &mut self,
-        key: AttemptKey,
-        reason: &str,
-        now: Timestamp,
-    ) -> Outcome {
+    pub(super) fn refund_failed(&mut self, key: AttemptKey, reason: &str, now: Timestamp) -> Outcome {
         probes::reached(probes::Mark::RefundFailed);
         self.begin_posting(key.order);
         self.payments.change(key, |attempt| {
@@ -216,9 +194,7 @@ impl Ledger {
 
     /// The paused refunds of an event's orders (accepted by the provider, or failed), sorted by the end of their pause.
     pub fn paused_refunds(&self, event: EventId) -> impl Iterator<Item = (AttemptKey, &Attempt)> {
-        let own = self
-            .all_paused_refunds()
-            .filter(move |(of, ..)| *of == event);
+        let own = self.all_paused_refunds().filter(move |(of, ..)| *of == event);
         own.map(|(_, key, attempt)| (key, attempt))
     }
 
@@ -281,10 +257,7 @@ impl Ledger {
     pub(super) fn try_refunds_again(&mut self, id: OrderId, seats: PlaceMask, now: Timestamp) {
         for key in keys_of_order(id) {
             let is_meant = |attempt: &Attempt| {
-                let own = attempt
-                    .rare
-                    .refund()
-                    .map_or(PlaceMask::NONE, |refund| refund.seats);
+                let own = attempt.rare.refund().map_or(PlaceMask::NONE, |refund| refund.seats);
                 attempt.is_paused() && (own.is_empty() || own.overlaps(seats))
             };
             if self.payments.get(key).is_some_and(is_meant) {
@@ -329,8 +302,7 @@ impl Ledger {
         let order = self.orders.get(&id);
         let surcharges = order.map(|order| self.payments.surcharges(order));
         let keys = keys_of_order(id).chain(surcharges.into_iter().flatten());
-        keys.filter_map(|key| Some((key, self.payments.get(key)?)))
-            .collect()
+        keys.filter_map(|key| Some((key, self.payments.get(key)?))).collect()
     }
 
     /// Builds the result of a command that concerns a refund. The result states the current phase of the refunded order. If the ledger does
@@ -339,8 +311,7 @@ impl Ledger {
         if key.kind() == PaymentKind::Unclaimed {
             Ok(unclaimed_acceptance())
         } else {
-            self.payment_acceptance(key.order)
-                .or(Ok(unclaimed_acceptance()))
+            self.payment_acceptance(key.order).or(Ok(unclaimed_acceptance()))
         }
     }
 }

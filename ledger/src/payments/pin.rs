@@ -104,8 +104,7 @@ impl Ledger {
                 let generation = part.generation().expect("every leg of a held order holds");
                 part.pinned = false;
                 part.pins_unanswered = part.pins_unanswered.saturating_add(1);
-                self.outboxes
-                    .send(part.shard, Message::Pin { leg, generation });
+                self.outboxes.send(part.shard, Message::Pin { leg, generation });
             }
         }
         self.payment_acceptance(id)
@@ -116,10 +115,7 @@ impl Ledger {
         let Some(event) = self.events.get(&paid.event) else {
             return Ok(());
         };
-        let before = self
-            .instruments
-            .get(id)
-            .filter(|it| it.instrument == paid.instrument);
+        let before = self.instruments.get(id).filter(|it| it.instrument == paid.instrument);
         let max = u32::from(event.plan.rules.buyer_seats_max) * BUYERS_PER_INSTRUMENT_MAX
             + before.map_or(0, |it| u32::from(it.seats));
         let limit = (Counter::card(paid.instrument), max);
@@ -234,10 +230,7 @@ impl Ledger {
         let Some(order) = self.orders.get_mut(&id) else {
             return;
         };
-        debug_assert!(
-            now < order.until,
-            "an order past its deadline is closed instead"
-        );
+        debug_assert!(now < order.until, "an order past its deadline is closed instead");
         let until = order.until;
         order.set_buyer_action(None);
         order.wait_for_buyer(now);

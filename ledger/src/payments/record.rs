@@ -28,9 +28,7 @@ impl Ledger {
         mut wanted: impl FnMut(OrderId, PaymentStep, u8) -> bool,
     ) -> Vec<PaymentDue> {
         // The answer to an authorization can be waiting for other shards.
-        let wanted = |order, step, attempt| {
-            !self.transactions.is_pending(order) && wanted(order, step, attempt)
-        };
+        let wanted = |order, step, attempt| !self.transactions.is_pending(order) && wanted(order, step, attempt);
         let limit = self.closed_since.map_or(limit, |_| 0);
         self.payments.due(wanted).take(limit).collect()
     }
@@ -41,11 +39,7 @@ impl Ledger {
     }
 
     /// At most `limit` payment attempts, sorted by order and number, beginning after the key `after`.
-    pub fn attempts_after(
-        &self,
-        after: Option<AttemptKey>,
-        limit: usize,
-    ) -> Vec<(AttemptKey, &Attempt)> {
+    pub fn attempts_after(&self, after: Option<AttemptKey>, limit: usize) -> Vec<(AttemptKey, &Attempt)> {
         let all = self.payments.sorted().into_iter();
         let rest = all.filter(|(key, _)| after.is_none_or(|after| *key > after));
         rest.take(limit).collect()
@@ -71,9 +65,7 @@ impl Ledger {
 
     /// The pending call of a payment attempt; `None` if it has none or is unknown.
     pub fn pending_payment_step(&self, order: OrderId, attempt: u8) -> Option<PaymentStep> {
-        self.payments
-            .get(AttemptKey { order, attempt })?
-            .pending_step()
+        self.payments.get(AttemptKey { order, attempt })?.pending_step()
     }
 
     /// Whether the ledger has already recorded this successful authorization or capture, so that proposing `RecordPayment` again would have
@@ -89,9 +81,7 @@ impl Ledger {
         result: &PaymentResult,
     ) -> bool {
         let attempt = self.payments.get(AttemptKey { order, attempt });
-        attempt.is_some_and(|attempt| {
-            attempt.opened_s.fits(opened_s) && attempt.is_recorded(step, result)
-        })
+        attempt.is_some_and(|attempt| attempt.opened_s.fits(opened_s) && attempt.is_recorded(step, result))
     }
 
     /// Records the payment provider's answer about a payment.
@@ -126,9 +116,7 @@ impl Ledger {
             if let PaymentResult::Done { reference } = result
                 && matches!(step, PaymentStep::Authorize | PaymentStep::Capture)
                 && told_apart
-                && !known.is_some_and(|known| {
-                    known.opened_s.fits(opened_s) && known.may_be_mirrored_by(reference)
-                })
+                && !known.is_some_and(|known| known.opened_s.fits(opened_s) && known.may_be_mirrored_by(reference))
             {
                 check_reference(reference)?;
                 self.check_not_archived(id, drops)?;
@@ -150,9 +138,7 @@ impl Ledger {
         if is_authorization_too {
             let authorized = self.record_answer(key, PaymentStep::Authorize, result, now)?;
             // The capture is stale if the payment is being cancelled.
-            return self
-                .record_answer(key, step, result, now)
-                .or(Ok(authorized));
+            return self.record_answer(key, step, result, now).or(Ok(authorized));
         }
         self.record_answer(key, step, result, now)
     }
@@ -231,13 +217,7 @@ impl Ledger {
         acceptance
     }
 
-    fn apply_effect(
-        &mut self,
-        id: OrderId,
-        effect: OrderEffect,
-        result: &PaymentResult,
-        now: Timestamp,
-    ) {
+    fn apply_effect(&mut self, id: OrderId, effect: OrderEffect, result: &PaymentResult, now: Timestamp) {
         match effect {
             OrderEffect::None => {}
             OrderEffect::Authorized => self.commit(id, now),
@@ -267,8 +247,7 @@ impl Ledger {
             PaymentResult::Refused { reason } => reason,
             _ => "",
         };
-        self.checkouts
-            .count_decline(order.event, order.buyer, reason, now);
+        self.checkouts.count_decline(order.event, order.buyer, reason, now);
         let declined = Change::PaymentDeclined {
             order: order.reference(),
             attempt: order.attempts,
@@ -321,9 +300,7 @@ impl Ledger {
 
 fn check_texts(result: &PaymentResult) -> Result<(), Rejection> {
     match result {
-        PaymentResult::Done { reference } | PaymentResult::Accepted { reference } => {
-            check_reference(reference)
-        }
+        PaymentResult::Done { reference } | PaymentResult::Accepted { reference } => check_reference(reference),
         PaymentResult::BuyerMustAct { action, .. } if action.0.len() > PAYMENT_ACTION_BYTES_MAX => {
             Err(Rejection::TextTooLong)
         }

@@ -70,10 +70,7 @@ impl Ledger {
         }
         let (version, offset) = (self.version, self.refund_key_offset(id));
         let online = self.new_refund_call(id);
-        let claim = self
-            .orders
-            .get(&id)
-            .map(|it| self.claim_for(it, it.places_left(), fee));
+        let claim = self.orders.get(&id).map(|it| self.claim_for(it, it.places_left(), fee));
         self.payments.change(key, |attempt| {
             // An order that became free after its card was declined has a payment without money.
             if attempt.state == AttemptState::Captured || !is_counted {
@@ -84,9 +81,9 @@ impl Ledger {
                 };
                 attempt.enter(next, now);
                 if next == online {
-                    attempt.rare.change_refund(|it| {
-                        (it.request, it.claim) = (offset, claim.unwrap_or_default())
-                    });
+                    attempt
+                        .rare
+                        .change_refund(|it| (it.request, it.claim) = (offset, claim.unwrap_or_default()));
                 }
             }
         });
@@ -109,10 +106,8 @@ impl Ledger {
     /// complimentary ticket.
     pub(super) fn refunded_by_provider(&mut self, key: AttemptKey, now: Timestamp) -> Outcome {
         let order = self.orders.get(&key.order);
-        let is_paid =
-            |order: &Order| order.attempts == key.attempt && order.state() == OrderState::Paid;
-        let is_known =
-            self.version >= version::FOREIGN_REFUNDS_COUNTED && self.payments.kept(key).is_zero();
+        let is_paid = |order: &Order| order.attempts == key.attempt && order.state() == OrderState::Paid;
+        let is_known = self.version >= version::FOREIGN_REFUNDS_COUNTED && self.payments.kept(key).is_zero();
         if !order.is_some_and(is_paid) || is_known || self.version >= version::REFUND_FACTS {
             return Err(Rejection::PaymentStale);
         }
@@ -126,9 +121,7 @@ impl Ledger {
         let in_dashboard = self.version >= version::JOURNAL;
         self.payments.change(key, |attempt| {
             attempt.enter(AttemptState::Refunded, now);
-            attempt
-                .rare
-                .change_refund(|it| it.in_dashboard = in_dashboard);
+            attempt.rare.change_refund(|it| it.in_dashboard = in_dashboard);
         });
         self.refunded(key.order);
         self.payment_acceptance(key.order)

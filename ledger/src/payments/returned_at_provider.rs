@@ -45,8 +45,7 @@ impl Attempt {
     /// Whether this refund was made outside of Usher, for example in the provider's dashboard, so that the ledger has it only from the
     /// provider's report.
     pub(super) fn is_foreign_refund(&self) -> bool {
-        let is_foreign =
-            |it: &RefundDetails| it.in_dashboard || it.paid_by == Some(Account::Provider);
+        let is_foreign = |it: &RefundDetails| it.in_dashboard || it.paid_by == Some(Account::Provider);
         self.rare.refund().is_some_and(is_foreign)
     }
 
@@ -115,12 +114,7 @@ impl Ledger {
     ///
     /// Returns the result of the comparison, and the refunded amount that the ledger has not recorded. For example, if `total` is €50 and
     /// the ledger has refunds of €30, that amount is €20. Returns `None` if no known order was paid with this payment.
-    fn weigh_returned(
-        &self,
-        key: AttemptKey,
-        total: Money,
-        carried: &[CarriedMoney],
-    ) -> Option<(ReturnedSum, Money)> {
+    fn weigh_returned(&self, key: AttemptKey, total: Money, carried: &[CarriedMoney]) -> Option<(ReturnedSum, Money)> {
         let order = self.orders.get(&key.order)?;
         let paid = self.payment_of(key);
         if order.attempts != paid.attempt {
@@ -175,19 +169,13 @@ impl Ledger {
             (spent, Money::ZERO)
         };
         let beyond = retained + exchanged + sum(|it| it.credited + it.rest);
-        let foreign = total
-            .saturating_sub(own + lost)
-            .min(owed + held + beyond + paid_out);
+        let foreign = total.saturating_sub(own + lost).min(owed + held + beyond + paid_out);
         let for_tickets = foreign.saturating_sub(owed).min(held + beyond);
         // The refund may have been meant for money that has become credit or other tickets, so the tickets stay valid while that is left.
         let granted = order.credit().map_or(Money::ZERO, |credit| credit.granted);
         let credited = retained.min(granted) + exchanged + sum(|it| it.credited);
         let is_rest = match held {
-            Money::ZERO => {
-                for_tickets.is_positive()
-                    && for_tickets == beyond
-                    && self.has_advance(order, carried)
-            }
+            Money::ZERO => for_tickets.is_positive() && for_tickets == beyond && self.has_advance(order, carried),
             _ => for_tickets >= held.saturating_add(credited),
         };
         let sum = match foreign {
@@ -217,11 +205,7 @@ impl Ledger {
     /// version 6, the function instead returns the parts that paid for an exchange.
     ///
     /// `is_refunded` selects either the parts that were also refunded in the dashboard (`true`), or those that were not (`false`).
-    pub(super) fn spent_parts(
-        &self,
-        order: &Order,
-        is_refunded: bool,
-    ) -> Vec<(AttemptKey, Attempt)> {
+    pub(super) fn spent_parts(&self, order: &Order, is_refunded: bool) -> Vec<(AttemptKey, Attempt)> {
         let is_new = self.version >= version::LOSSES_CARRIED;
         let is_wanted = |it: &RefundDetails| {
             it.in_dashboard == is_refunded
@@ -268,8 +252,7 @@ impl Ledger {
     /// It is `Provider` if the order was paid online, and `None` otherwise. The caller stores it in [`RefundDetails::paid_by`].
     pub(crate) fn dashboard_payer(&self, order: &Order) -> Option<Account> {
         let own = self.payments.get(order.payment_key());
-        own.is_some_and(Attempt::is_online)
-            .then_some(Account::Provider)
+        own.is_some_and(Attempt::is_online).then_some(Account::Provider)
     }
 
     /// The sum of an order's debts to the buyer that the organizer has marked as settled, without recording how they were paid.
@@ -371,10 +354,9 @@ impl Ledger {
         } = own;
         let is_paid = order.is_paid();
         for (debt, owed) in debts {
-            let settled =
-                self.take_from_payment(debt, for_debts, AttemptState::Refunded, |it| {
-                    it.paid_by = payer;
-                })?;
+            let settled = self.take_from_payment(debt, for_debts, AttemptState::Refunded, |it| {
+                it.paid_by = payer;
+            })?;
             for_debts -= settled;
             if settled == owed {
                 self.refund_ended(debt);

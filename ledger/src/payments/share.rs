@@ -67,11 +67,7 @@ impl Share {
     ///
     /// Example: the order owes 10 and has 20 for tickets; one share owes 5 and has 50 for tickets. A loss of 70 takes 10, 5, 20 and 35 in
     /// this sequence, so the order bears 30 and the share 40.
-    pub(crate) fn divide(
-        mut amount: Money,
-        own: OwnMoney,
-        shares: &[Self],
-    ) -> (OwnMoney, Vec<Money>) {
+    pub(crate) fn divide(mut amount: Money, own: OwnMoney, shares: &[Self]) -> (OwnMoney, Vec<Money>) {
         let mut take = |available: Money| {
             let taken = available.min(amount);
             amount -= taken;

@@ -48,9 +48,7 @@ impl Payments {
     pub(crate) fn surcharges(&self, order: &Order) -> impl Iterator<Item = AttemptKey> + use<'_> {
         // Most orders need no search.
         let may_have_any = order.may_have_surcharges();
-        let numbers = PaymentKind::Surcharge
-            .numbers()
-            .take_while(move |_| may_have_any);
+        let numbers = PaymentKind::Surcharge.numbers().take_while(move |_| may_have_any);
         let order = order.id;
         let keys = numbers.map(move |attempt| AttemptKey { order, attempt });
         keys.take_while(|key| self.get(*key).is_some())
@@ -92,19 +90,13 @@ impl Ledger {
     ///
     /// Surcharges are refunded before the checkout payment, unless the remaining tickets need them. The surcharges of the returned tickets
     /// come first. Below cluster version 5, the checkout payment is refunded before any surcharge.
-    pub(crate) fn refund_sources(
-        &self,
-        order: &Order,
-        surplus: Money,
-        seats: PlaceMask,
-    ) -> Vec<(AttemptKey, Money)> {
+    pub(crate) fn refund_sources(&self, order: &Order, surplus: Money, seats: PlaceMask) -> Vec<(AttemptKey, Money)> {
         let own = order.payment_key();
         let mut surcharges: Vec<AttemptKey> = self.payments.surcharges(order).collect();
         let collected = self.payments.kept_of(order) - self.payments.kept(own);
         let mut spare = Money::ZERO;
         if self.version >= version::JOURNAL {
-            spare =
-                collected.saturating_sub(order.surcharges_for(order.places_left().without(seats)));
+            spare = collected.saturating_sub(order.surcharges_for(order.places_left().without(seats)));
             let leaving = order.with_earlier_places(seats);
             let paid_for = |key: &AttemptKey| Some(self.payments.get(*key)?.rare.refund()?.seats);
             surcharges.reverse();
@@ -117,9 +109,7 @@ impl Ledger {
             left -= part;
             (key, part)
         });
-        std::iter::once((own, from_own))
-            .chain(from_surcharges)
-            .collect()
+        std::iter::once((own, from_own)).chain(from_surcharges).collect()
     }
 
     /// Records a surcharge of `amount` that the box office has collected for the order's places `seats`. `method` names the till that took

@@ -13,9 +13,7 @@
 use super::attempt::{AttemptKey, AttemptState};
 use super::suspension_types::{RecordSuspension, Suspension, SuspensionCause};
 use crate::ids::*;
-use crate::limits::{
-    PROVIDER_REFERENCE_BYTES_MAX, REFUND_REASON_BYTES_MAX, SUSPENSIONS_PER_ORDER_MAX,
-};
+use crate::limits::{PROVIDER_REFERENCE_BYTES_MAX, REFUND_REASON_BYTES_MAX, SUSPENSIONS_PER_ORDER_MAX};
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
 use crate::state::Ledger;
@@ -112,9 +110,7 @@ impl Ledger {
             return Err(Rejection::VersionOld);
         }
         if self.paid_order(report.order).is_err() {
-            let is_paying = self
-                .order(report.order)
-                .is_some_and(Order::accepts_payment_results);
+            let is_paying = self.order(report.order).is_some_and(Order::accepts_payment_results);
             return Err(if is_paying {
                 Rejection::OrderInPayment
             } else {
@@ -126,9 +122,7 @@ impl Ledger {
         }
         let rank = (report.reported_at, !report.is_open);
         match self.suspension(report.order, &report.id) {
-            Some(known) if rank <= (known.reported_at, !known.is_open) => {
-                Err(Rejection::PaymentStale)
-            }
+            Some(known) if rank <= (known.reported_at, !known.is_open) => Err(Rejection::PaymentStale),
             None if self.suspensions_of(report.order).len() >= SUSPENSIONS_PER_ORDER_MAX => {
                 Err(Rejection::PaymentAttemptsMax)
             }
@@ -155,9 +149,7 @@ impl Ledger {
         self.payments.change(key, |attempt| {
             attempt.enter(state, now);
             if restarts {
-                attempt
-                    .rare
-                    .change_refund(|it| it.begun = Timestamp::default());
+                attempt.rare.change_refund(|it| it.begun = Timestamp::default());
             }
         });
     }

@@ -140,12 +140,7 @@ impl Payments {
         self.tests.iter().copied()
     }
 
-    fn index(
-        &mut self,
-        key: AttemptKey,
-        before: [Option<Timestamp>; 2],
-        after: [Option<Timestamp>; 2],
-    ) {
+    fn index(&mut self, key: AttemptKey, before: [Option<Timestamp>; 2], after: [Option<Timestamp>; 2]) {
         let update = |index: &mut BTreeSet<_>, which: usize| {
             if before[which] != after[which] {
                 before[which].map(|at| index.remove(&(at, key)));
@@ -158,8 +153,7 @@ impl Payments {
 
     /// Removes an attempt, unless it has a pending call or a paused refund.
     pub(crate) fn remove_settled(&mut self, key: AttemptKey) {
-        let is_settled =
-            |attempt: &Attempt| attempt.pending_step().is_none() && !attempt.is_paused();
+        let is_settled = |attempt: &Attempt| attempt.pending_step().is_none() && !attempt.is_paused();
         if self.get(key).is_some_and(is_settled) {
             self.attempts.remove(&key);
             self.tests.remove(&key);
@@ -167,11 +161,7 @@ impl Payments {
     }
 
     /// Changes a payment attempt, and updates the indexes of pending calls and paused refunds.
-    pub(crate) fn change<R>(
-        &mut self,
-        key: AttemptKey,
-        change: impl FnOnce(&mut Attempt) -> R,
-    ) -> Option<R> {
+    pub(crate) fn change<R>(&mut self, key: AttemptKey, change: impl FnOnce(&mut Attempt) -> R) -> Option<R> {
         let attempt = &mut self.attempts.get_mut(&key)?.attempt;
         let before = entries(attempt);
         let result = change(attempt);
@@ -236,10 +226,7 @@ impl Payments {
     }
 
     /// Attempts whose call has been pending since before `before`, oldest first.
-    pub(crate) fn pending_before(
-        &self,
-        before: Timestamp,
-    ) -> impl Iterator<Item = AttemptKey> + '_ {
+    pub(crate) fn pending_before(&self, before: Timestamp) -> impl Iterator<Item = AttemptKey> + '_ {
         let pending = self.pending.iter();
         let old = pending.take_while(move |(since, _)| *since < before);
         old.map(|(_, key)| *key)
@@ -271,10 +258,7 @@ impl Payments {
             reference: attempt.reference.clone(),
             unknown: attempt.unknown,
             resumes: attempt.state == AttemptState::Resuming,
-            seats: attempt
-                .rare
-                .refund()
-                .map_or(PlaceMask::NONE, |refund| refund.seats),
+            seats: attempt.rare.refund().map_or(PlaceMask::NONE, |refund| refund.seats),
             request: attempt.rare.refund().map_or(0, |refund| refund.request),
             has_parts: step == PaymentStep::Refund && self.has_parts(key),
             failures: attempt.refund_failures(),

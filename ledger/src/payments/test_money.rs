@@ -56,23 +56,16 @@ impl Ledger {
     /// The chargebacks of an order's test payment that are not reversed.
     pub fn test_chargebacks(&self, order: &Order) -> Vec<Dispute> {
         let disputes = self.disputes_of(order.id).iter();
-        let taken = disputes
-            .filter(|it| it.status == DisputeStatus::ChargedBack && it.transfer_clerk.is_none());
-        taken
-            .filter(|_| self.is_test_order(order))
-            .cloned()
-            .collect()
+        let taken = disputes.filter(|it| it.status == DisputeStatus::ChargedBack && it.transfer_clerk.is_none());
+        taken.filter(|_| self.is_test_order(order)).cloned().collect()
     }
 
     /// The orders with valid tickets whose money came from a provider, also through an exchange, and has no mark. Below
     /// [`version::TEST_PAYMENTS`], test payments got none either.
     pub fn unmarked_online_orders(&self) -> Vec<&Order> {
-        let is_unmarked =
-            |it: &Attempt| it.captured && it.office_way().is_none() && !it.rare.is_test();
+        let is_unmarked = |it: &Attempt| it.captured && it.office_way().is_none() && !it.rare.is_test();
         let mut orders = self.orders();
-        orders.retain(|it| {
-            it.is_paid() && self.payments.get(it.payment_key()).is_some_and(is_unmarked)
-        });
+        orders.retain(|it| it.is_paid() && self.payments.get(it.payment_key()).is_some_and(is_unmarked));
         orders
     }
 

@@ -88,8 +88,7 @@ pub(super) struct Terms {
 
 impl Terms {
     fn first_orders_count(&self) -> u64 {
-        self.first_orders
-            .map_or(0, |orders| u64::from(orders.count))
+        self.first_orders.map_or(0, |orders| u64::from(orders.count))
     }
 }
 
@@ -121,12 +120,7 @@ impl Admission {
     /// Moves the cursor and returns the number of buyers admitted.
     ///
     /// `is_verified` returns whether the buyer at a position has verified their email address. It is `None` if all have.
-    pub(super) fn step(
-        &mut self,
-        is_verified: Option<&dyn Fn(u64) -> bool>,
-        terms: Terms,
-        now: Timestamp,
-    ) -> u64 {
+    pub(super) fn step(&mut self, is_verified: Option<&dyn Fn(u64) -> bool>, terms: Terms, now: Timestamp) -> u64 {
         let earned = now.since_ms(self.stepped_at).saturating_mul(terms.rate);
         // The bucket may hold a fraction of a buyer more, which a slightly late step has earned.
         let full = CREDIT_PER_BUYER.max(terms.rate * BURST_MS) + CREDIT_PER_BUYER - 1;
@@ -168,9 +162,7 @@ impl Admission {
             probes::reached(probes::Mark::AdmissionWaitsForStock);
             SCARCE_STOCK_INTERVAL_MS
         } else {
-            missing_credit
-                .div_ceil(terms.rate)
-                .max(ADMISSION_INTERVAL_MS)
+            missing_credit.div_ceil(terms.rate).max(ADMISSION_INTERVAL_MS)
         };
         Some(self.stepped_at.plus_ms(after_ms).max(now))
     }
@@ -218,10 +210,7 @@ impl Admission {
             .choosing_ms
             .checked_div(first_orders.count.into())
             .unwrap_or(TYPICAL_CHOOSING_MS)
-            .clamp(
-                TYPICAL_CHOOSING_MS_MIN,
-                CHOOSING_MS_MAX / CHOOSING_TIMES_MAX,
-            );
+            .clamp(TYPICAL_CHOOSING_MS_MIN, CHOOSING_MS_MAX / CHOOSING_TIMES_MAX);
         let window_ms = CHOOSING_TIMES_MAX * typical_ms;
         let (mut admitted, mut weighted, mut ordered_before) = (0, 0, 0);
         let newest_first = self.marks.iter().rev();
@@ -247,9 +236,7 @@ impl Admission {
     /// admission has opened.
     fn choosing_by_stock(&self, terms: Terms, now: Timestamp) -> Option<u64> {
         let window_ms = terms.hold_ms.min(CHOOSING_MS_MAX);
-        let old = self
-            .marks
-            .partition_point(|mark| now.since_ms(mark.at) >= window_ms);
+        let old = self.marks.partition_point(|mark| now.since_ms(mark.at) >= window_ms);
         let before = self.marks.get(old.saturating_sub(1))?;
         let recent = self.cursor - before.cursor;
         let served = before.available.saturating_sub(terms.available);
@@ -321,24 +308,10 @@ mod tests {
             );
         }
         let mut admission = opened();
-        run(
-            &mut admission,
-            Terms {
-                joined: 30,
-                ..TERMS
-            },
-            1_000,
-            61_000,
-        );
+        run(&mut admission, Terms { joined: 30, ..TERMS }, 1_000, 61_000);
         assert_eq!(admission.cursor, 30);
         assert_eq!(
-            admission.next_step(
-                Terms {
-                    joined: 30,
-                    ..TERMS
-                },
-                Timestamp(61_000)
-            ),
+            admission.next_step(Terms { joined: 30, ..TERMS }, Timestamp(61_000)),
             None
         );
     }
@@ -346,10 +319,7 @@ mod tests {
     #[test]
     fn an_outage_is_followed_by_one_seconds_worth_of_admissions_at_most() {
         let mut admission = opened();
-        assert_eq!(
-            admission.step(None, TERMS, Timestamp(1_000 + 3_600_000)),
-            10
-        );
+        assert_eq!(admission.step(None, TERMS, Timestamp(1_000 + 3_600_000)), 10);
         assert_eq!(admission.step(None, TERMS, Timestamp(1_000 + 3_600_100)), 1);
     }
 
@@ -364,16 +334,10 @@ mod tests {
     #[test]
     fn no_one_is_admitted_without_available_seats_and_few_with_few() {
         let mut admission = opened();
-        let none = Terms {
-            available: 0,
-            ..TERMS
-        };
+        let none = Terms { available: 0, ..TERMS };
         run(&mut admission, none, 1_000, 100_000);
         assert_eq!(
-            (
-                admission.cursor,
-                admission.next_step(none, Timestamp(100_000))
-            ),
+            (admission.cursor, admission.next_step(none, Timestamp(100_000))),
             (0, None)
         );
 
@@ -381,20 +345,14 @@ mod tests {
         // choose.
         let mut admission = Admission::default();
         admission.open(Timestamp(1_000), 5);
-        let few = Terms {
-            available: 5,
-            ..TERMS
-        };
+        let few = Terms { available: 5, ..TERMS };
         run(&mut admission, few, 1_000, 300_000);
         assert_eq!(admission.cursor, 10);
         run(&mut admission, few, 300_000, 640_000);
         assert_eq!(admission.cursor, 20);
 
         // Two seats are sold: two buyers fewer are choosing, and two seats fewer are available.
-        let fewer = Terms {
-            available: 3,
-            ..TERMS
-        };
+        let fewer = Terms { available: 3, ..TERMS };
         assert_eq!(admission.servable(fewer, Timestamp(640_000)), 0);
     }
 
@@ -405,9 +363,7 @@ mod tests {
         const SEATS: u64 = 40;
         let mut random = 7u64;
         let mut next = move |below: u64| {
-            random = random
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1);
+            random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
             (random >> 33) % below
         };
         let mut admission = Admission::default();

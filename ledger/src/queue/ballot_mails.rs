@@ -48,16 +48,10 @@ impl WaitingRoom {
     }
 
     /// Records the positions whose emails were sent or cannot be delivered. Repeating it has no effect.
-    pub(crate) fn finish_ballot_mails(
-        &mut self,
-        won: &[u32],
-        lost: &[u32],
-    ) -> Result<(), Rejection> {
+    pub(crate) fn finish_ballot_mails(&mut self, won: &[u32], lost: &[u32]) -> Result<(), Rejection> {
         let people = self.draw.as_ref().ok_or(Rejection::RosterOpen)?.people;
         let mut positions = won.iter().chain(lost);
-        if won.len() + lost.len() > JOINS_PER_COMMAND_MAX
-            || positions.any(|position| u64::from(*position) >= people)
-        {
+        if won.len() + lost.len() > JOINS_PER_COMMAND_MAX || positions.any(|position| u64::from(*position) >= people) {
             return Err(Rejection::Malformed);
         }
         let mails = &mut self.ballot_mails;

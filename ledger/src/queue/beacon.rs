@@ -79,9 +79,7 @@ impl Beacon {
     /// The time at which this randomness beacon publishes the random value of the round with the number `round`.
     pub fn published_at(self, round: u64) -> Timestamp {
         let Parameters {
-            genesis_ms,
-            period_ms,
-            ..
+            genesis_ms, period_ms, ..
         } = self.parameters();
         let since_genesis = round.saturating_sub(1).saturating_mul(*period_ms);
         Timestamp(genesis_ms.saturating_add(since_genesis))
@@ -114,8 +112,7 @@ impl Beacon {
 pub fn test_value(round: u64) -> [u8; SIGNATURE_BYTES] {
     let message = Sha256::digest(round.to_be_bytes());
     // A signature is the hash's point times the secret key, which is 1.
-    let point: G1Projective =
-        HashToCurve::<ExpandMsgXmd<sha2_0_9::Sha256>>::hash_to_curve(message, DOMAIN);
+    let point: G1Projective = HashToCurve::<ExpandMsgXmd<sha2_0_9::Sha256>>::hash_to_curve(message, DOMAIN);
     G1Affine::from(point).to_compressed()
 }
 
@@ -125,9 +122,7 @@ pub fn randomness(signature: &[u8]) -> Hash {
 }
 
 fn bytes_of_hex<const N: usize>(text: &str) -> [u8; N] {
-    std::array::from_fn(|at| {
-        u8::from_str_radix(&text[2 * at..2 * at + 2], 16).expect("the constants are hexadecimal")
-    })
+    std::array::from_fn(|at| u8::from_str_radix(&text[2 * at..2 * at + 2], 16).expect("the constants are hexadecimal"))
 }
 
 #[cfg(test)]
@@ -136,7 +131,8 @@ mod tests {
 
     /// Test data: the signature that quicknet, a public randomness beacon of drand, has published for round 123. Source:
     /// <https://api.drand.sh/52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971/public/123>.
-    const ROUND_123: &str = "b75c69d0b72a5d906e854e808ba7e2accb1542ac355ae486d591aa9d43765482e26cd02df835d3546d23c4b13e0dfc92";
+    const ROUND_123: &str =
+        "b75c69d0b72a5d906e854e808ba7e2accb1542ac355ae486d591aa9d43765482e26cd02df835d3546d23c4b13e0dfc92";
 
     #[test]
     fn only_the_published_value_of_a_round_is_valid() {

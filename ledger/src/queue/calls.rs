@@ -87,9 +87,7 @@ impl Calls {
     /// The estimated percentage of the waiting buyers who have verified their email address, or will do so when asked.
     pub fn verified_percent(&self, cursor: u64) -> u64 {
         let verified = self.verified(cursor) + ASSUMED_ANSWERS;
-        let percent = verified
-            .saturating_mul(100)
-            .div_ceil(cursor + ASSUMED_ANSWERS);
+        let percent = verified.saturating_mul(100).div_ceil(cursor + ASSUMED_ANSWERS);
         percent.clamp(VERIFIED_PERCENT_MIN, 100)
     }
 
@@ -108,8 +106,7 @@ impl Calls {
     /// few buyers do so.
     fn lead(&self, cursor: u64, terms: Terms) -> u64 {
         let wanted = (terms.rate * LEAD_MINUTES).min(terms.available * BUYERS_PER_SEAT);
-        let needed =
-            wanted.saturating_mul(cursor + wanted) / (self.verified(cursor) + wanted).max(1);
+        let needed = wanted.saturating_mul(cursor + wanted) / (self.verified(cursor) + wanted).max(1);
         needed.min(wanted * CALLS_PER_ADMISSION_MAX)
     }
 

@@ -122,11 +122,7 @@ impl Claims {
             Standing::Late(late) => Some(late),
             Standing::Unverified(_) | Standing::Moved(_) => return None,
         };
-        Some(Entry {
-            index,
-            late,
-            mark: 0,
-        })
+        Some(Entry { index, late, mark: 0 })
     }
 
     /// The verified roster entry of an email address, which can have several entries; `None` if the address is not verified. `first` is the

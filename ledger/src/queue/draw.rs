@@ -42,11 +42,7 @@ pub fn commitment(secret: &[u8; 32]) -> Hash {
 
 /// The name of a public draw's format, with which its seed and its file begin.
 pub const fn format(has_groups: bool) -> &'static str {
-    if has_groups {
-        "usher draw 3"
-    } else {
-        "usher draw 2"
-    }
+    if has_groups { "usher draw 3" } else { "usher draw 2" }
 }
 
 /// The seed of a public draw: a hash of the roster's root, its size and the beacon's `signature`, which is empty if fewer than
@@ -203,15 +199,9 @@ mod tests {
                 }
             }
             let expected = runs as f64 / people as f64;
-            let chi: f64 = counts
-                .iter()
-                .map(|c| (*c as f64 - expected).powi(2) / expected)
-                .sum();
+            let chi: f64 = counts.iter().map(|c| (*c as f64 - expected).powi(2) / expected).sum();
             let freedom = ((n - 1) * (n - 1)) as f64;
-            assert!(
-                chi < freedom + 5.0 * (2.0 * freedom).sqrt() + 5.0,
-                "{people}: {chi}"
-            );
+            assert!(chi < freedom + 5.0 * (2.0 * freedom).sqrt() + 5.0, "{people}: {chi}");
         }
     }
 
@@ -222,9 +212,7 @@ mod tests {
         let people = 100_000;
         let draw = Permutation::new(&seed_of(1), people);
         let position = |index| draw.position(index).expect("inside the draw");
-        let sum: u64 = (1..people)
-            .map(|i| position(i).abs_diff(position(i - 1)))
-            .sum();
+        let sum: u64 = (1..people).map(|i| position(i).abs_diff(position(i - 1))).sum();
         let third = people * (people - 1) / 3;
         assert!(sum.abs_diff(third) < third / 50, "{sum} against {third}");
     }

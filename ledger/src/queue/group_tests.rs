@@ -31,9 +31,7 @@ impl Lobby {
     fn join(&mut self, numbers: Range<u128>, group: GroupTag) -> Vec<u64> {
         let buyers = people(numbers.start, numbers.end);
         let mailboxes = vec![Mailbox { id: None, group }; buyers.len()];
-        let joined = self
-            .room
-            .join(&self.plan.rules, &buyers, &mailboxes, Timestamp(0));
+        let joined = self.room.join(&self.plan.rules, &buyers, &mailboxes, Timestamp(0));
         joined.expect("open")
     }
 
@@ -50,17 +48,12 @@ impl Lobby {
     fn exempt(&mut self, group: GroupTag, is_exempt: bool) -> Result<(), Rejection> {
         let domain = "school.example".to_owned();
         let exemption = Exemption { group, domain };
-        self.room
-            .exempt(&self.plan.rules, &exemption, is_exempt, Timestamp(0))
+        self.room.exempt(&self.plan.rules, &exemption, is_exempt, Timestamp(0))
     }
 
     /// Draws with the beacon's value of the round that `number` selects.
     fn draw(&mut self, number: u64) {
-        draw(
-            &mut self.room,
-            &self.plan.rules,
-            OPENS.plus_ms(number * 1_000),
-        );
+        draw(&mut self.room, &self.plan.rules, OPENS.plus_ms(number * 1_000));
     }
 
     fn position(&self, index: u64) -> u64 {
@@ -69,10 +62,7 @@ impl Lobby {
 
     fn kept(&self, indexes: &[u64]) -> usize {
         let kept = self.room.draw().expect("drawn").order.kept();
-        indexes
-            .iter()
-            .filter(|it| self.position(**it) < kept)
-            .count()
+        indexes.iter().filter(|it| self.position(**it) < kept).count()
     }
 
     fn restored(&self) -> WaitingRoom {
@@ -149,10 +139,7 @@ fn kept_entries_have_ordinary_chances_and_every_entry_can_be_kept() {
         }
     }
     assert!((1_850..2_150).contains(&in_first_half), "{in_first_half}");
-    assert!(
-        times_kept.iter().all(|it| (15..70).contains(it)),
-        "{times_kept:?}"
-    );
+    assert!(times_kept.iter().all(|it| (15..70).contains(it)), "{times_kept:?}");
 }
 
 #[test]
@@ -227,9 +214,7 @@ fn an_earlier_event_keeps_its_rules() {
 fn a_reopened_roster_counts_the_late_entries_of_its_groups() {
     let mut lobby = Lobby::new();
     let mut ring = lobby.join(0..4, RING);
-    lobby
-        .room
-        .step(&lobby.plan.rules, NEWEST, OPENS.plus_ms(9_000));
+    lobby.room.step(&lobby.plan.rules, NEWEST, OPENS.plus_ms(9_000));
     ring.extend(lobby.join(4..20, RING));
     let (from, to) = (OPENS, Timestamp(0));
     lobby.room.rewind(crate::clock::Rewind { from, to });

@@ -182,11 +182,7 @@ impl Groups {
     }
 
     /// Adds or removes an exemption. Repeating it has no effect.
-    pub(super) fn exempt(
-        &mut self,
-        exemption: &Exemption,
-        is_exempt: bool,
-    ) -> Result<(), Rejection> {
+    pub(super) fn exempt(&mut self, exemption: &Exemption, is_exempt: bool) -> Result<(), Rejection> {
         if exemption.group == GroupTag::NONE || exemption.domain.len() > DOMAIN_BYTES_MAX {
             return Err(Rejection::Malformed);
         }

@@ -9,9 +9,7 @@ use super::roster::Mailbox;
 use super::waiting_room::{WaitingRoom, WaitingRoomState};
 use crate::events::{Ballot, EventRules};
 use crate::ids::*;
-use crate::limits::{
-    JOINS_PER_COMMAND_MAX, LATE_VERIFICATION_MS, UNVERIFIED_JOINS_BELOW, WAITING_ROOM_BUYERS_MAX,
-};
+use crate::limits::{JOINS_PER_COMMAND_MAX, LATE_VERIFICATION_MS, UNVERIFIED_JOINS_BELOW, WAITING_ROOM_BUYERS_MAX};
 use crate::outcome::Rejection;
 
 /// The reason why one buyer of an accepted join gets no entry. Its number takes the place of the entry's.
@@ -86,16 +84,12 @@ impl WaitingRoom {
             return Err(Rejection::Malformed);
         }
         let joiners = self.joiners(joins.iter().map(|(buyer, _)| *buyer), mailboxes);
-        let new = joiners
-            .iter()
-            .filter(|it| self.earlier_answer(**it).is_none());
+        let new = joiners.iter().filter(|it| self.earlier_answer(**it).is_none());
         let max = probes::limit(WAITING_ROOM_BUYERS_MAX, 6);
         self.check_joins(rules, joins.len(), new.count(), max, now)?;
         let join = |(joiner, &(_, code))| match self.earlier_answer(joiner) {
             Some(answer) => answer,
-            None if self.codes.is_bound(code) && !planted!(CodeJoinsTwice) => {
-                JoinRefusal::CodeUsed.to_number()
-            }
+            None if self.codes.is_bound(code) && !planted!(CodeJoinsTwice) => JoinRefusal::CodeUsed.to_number(),
             None => {
                 let entry = self.join_one(joiner, now);
                 self.codes.bind(entry.index, code);
@@ -196,10 +190,7 @@ impl WaitingRoom {
         if new == 0 {
             return Ok(());
         }
-        let is_closed = matches!(
-            self.state(rules),
-            WaitingRoomState::Closed | WaitingRoomState::SoldOut
-        );
+        let is_closed = matches!(self.state(rules), WaitingRoomState::Closed | WaitingRoomState::SoldOut);
         let is_too_late = |ballot: Ballot| now >= ballot.closes_at || self.closed.is_some();
         if is_closed || rules.has_phase_ended(now) || rules.ballot().is_some_and(is_too_late) {
             probes::reached(probes::Mark::WaitingRoomClosed);
@@ -236,8 +227,7 @@ impl WaitingRoom {
             (self.admission.calls.late - 1) as u32
         });
         if index != first {
-            self.claims
-                .set_standing(first, Standing::Moved(index as u32));
+            self.claims.set_standing(first, Standing::Moved(index as u32));
         }
         let standing = late.map_or(Standing::Verified, Standing::Late);
         self.claims.set_standing(index, standing);
@@ -285,8 +275,7 @@ impl WaitingRoom {
             && let Standing::Unverified(newest) = self.claims.get(first).standing
         {
             older = newest;
-            self.claims
-                .set_standing(first, Standing::Unverified(index as u32));
+            self.claims.set_standing(first, Standing::Unverified(index as u32));
         }
         let standing = Standing::Unverified(older);
         self.claims.set(index, Claim { attempt, standing });

@@ -83,12 +83,7 @@ impl Merkle {
 
     /// The proof that leaf `index` is in the tree of the first `count` leaves: the sibling subtrees from the
     /// leaf to the root. `None` if there is no such leaf. `leaf_at` returns any leaf.
-    pub fn proof(
-        &self,
-        index: u64,
-        count: u64,
-        leaf_at: impl Fn(u64) -> Hash,
-    ) -> Option<Vec<Hash>> {
+    pub fn proof(&self, index: u64, count: u64, leaf_at: impl Fn(u64) -> Hash) -> Option<Vec<Hash>> {
         if index >= count || count > self.count {
             return None;
         }
@@ -96,17 +91,9 @@ impl Merkle {
         let mut path = Vec::new();
         while to - from > 1 {
             let middle = from + left_size(to - from);
-            let sibling = if index < middle {
-                (middle, to)
-            } else {
-                (from, middle)
-            };
+            let sibling = if index < middle { (middle, to) } else { (from, middle) };
             path.push(self.subtree(sibling.0, sibling.1, &leaf_at));
-            (from, to) = if index < middle {
-                (from, middle)
-            } else {
-                (middle, to)
-            };
+            (from, to) = if index < middle { (from, middle) } else { (middle, to) };
         }
         path.reverse();
         Some(path)
@@ -115,8 +102,7 @@ impl Merkle {
     /// Heap memory in bytes.
     pub fn heap_bytes(&self) -> usize {
         let stored: usize = self.stored.iter().map(Vec::capacity).sum();
-        (stored + self.waiting.capacity()) * size_of::<Hash>()
-            + self.stored.capacity() * size_of::<Vec<Hash>>()
+        (stored + self.waiting.capacity()) * size_of::<Hash>() + self.stored.capacity() * size_of::<Vec<Hash>>()
     }
 
     fn subtree(&self, from: u64, to: u64, leaf_at: &impl Fn(u64) -> Hash) -> Hash {
@@ -131,10 +117,7 @@ impl Merkle {
             }
         }
         let middle = from + left_size(size);
-        node(
-            &self.subtree(from, middle, leaf_at),
-            &self.subtree(middle, to, leaf_at),
-        )
+        node(&self.subtree(from, middle, leaf_at), &self.subtree(middle, to, leaf_at))
     }
 }
 
@@ -188,10 +171,7 @@ mod tests {
             return leaf_at(from);
         }
         let middle = from + left_size(to - from);
-        node(
-            &root_by_definition(from, middle),
-            &root_by_definition(middle, to),
-        )
+        node(&root_by_definition(from, middle), &root_by_definition(middle, to))
     }
 
     /// Goal: the tree equals that of RFC 6962, and a proof is valid for exactly one leaf of one tree.
@@ -205,14 +185,10 @@ mod tests {
             let root = tree.root();
             assert_eq!(root, root_by_definition(0, count));
             for index in (0..count).step_by(1 + count as usize / 12) {
-                let mut path = tree
-                    .proof(index, count, leaf_at)
-                    .expect("the leaf is there");
+                let mut path = tree.proof(index, count, leaf_at).expect("the leaf is there");
                 assert!(verify(leaf_at(index), index, count, &path, &root));
                 assert!(!verify(leaf_at(index + 1), index, count, &path, &root));
-                assert!(
-                    !verify(leaf_at(index), (index + 1) % count, count, &path, &root) || count == 1
-                );
+                assert!(!verify(leaf_at(index), (index + 1) % count, count, &path, &root) || count == 1);
                 assert!(!verify(leaf_at(index), index, count, &path, &leaf_at(999)));
                 path.push([0; 32]);
                 assert!(!verify(leaf_at(index), index, count, &path, &root));
@@ -230,9 +206,7 @@ mod tests {
         (1_000..5_000).for_each(|index| tree.push(leaf_at(index)));
         assert_ne!(tree.root(), root);
         for index in [0, 1, 63, 64, 511, 512, 960, 998, 999] {
-            let path = tree
-                .proof(index, 1_000, leaf_at)
-                .expect("the leaf is there");
+            let path = tree.proof(index, 1_000, leaf_at).expect("the leaf is there");
             assert!(path.len() <= 10);
             assert!(verify(leaf_at(index), index, 1_000, &path, &root));
         }

@@ -65,6 +65,4 @@ pub use roster::Mailbox;
 pub use saved::{RosterPart, SavedDraw, SavedWaitingRoom};
 pub use turn_clock::{Pause, TurnClock};
 pub use view::{RoomCopy, RoomImage, RoomView};
-pub use waiting_room::{
-    ClosedRoster, Draw, Proof, WaitingRoom, WaitingRoomState, WaitingRoomStatus,
-};
+pub use waiting_room::{ClosedRoster, Draw, Proof, WaitingRoom, WaitingRoomState, WaitingRoomStatus};

@@ -18,10 +18,7 @@ fn ballot(closes_at: Timestamp) -> EventPlan {
         ends_at: NEVER,
         share_percent: None,
         ceiling_percent: ALL_PERCENT,
-        ballot: Some(Ballot {
-            closes_at,
-            winners: 3,
-        }),
+        ballot: Some(Ballot { closes_at, winners: 3 }),
     });
     plan.rules.tour = Some(Tour {
         phase,
@@ -63,9 +60,7 @@ fn close_and_draw(room: &mut WaitingRoom, rules: &EventRules) -> PublishedDraw {
 }
 
 fn positions(room: &WaitingRoom) -> Vec<Option<u64>> {
-    (0..room.joined())
-        .map(|index| room.position(index))
-        .collect()
+    (0..room.joined()).map(|index| room.position(index)).collect()
 }
 
 #[test]
@@ -93,10 +88,7 @@ fn an_entry_is_lost_unless_it_has_survived_every_later_rollback() {
     assert_ne!(digest(&same_backup), digest(&backup));
 
     // Another person gets the lost place among those who were verified late.
-    assert!(first.has_lost(Entry {
-        late: Some(0),
-        ..kept
-    }));
+    assert!(first.has_lost(Entry { late: Some(0), ..kept }));
     let late = first.entry(kept.index, Some(0));
     assert_eq!(Entry::from_number(late.to_number()), late);
     assert!(!first.has_lost(late));
@@ -140,10 +132,7 @@ fn a_ballot_whose_closing_was_lost_waits_and_accepts_only_the_published_draw() {
             Err(Rejection::DrawRoundDiffers)
         );
     }
-    assert_eq!(
-        [decide(Some(published)), decide(Some(published))],
-        [Ok(()); 2]
-    );
+    assert_eq!([decide(Some(published)), decide(Some(published))], [Ok(()); 2]);
     assert_eq!(decide(None), Err(Rejection::DrawNotLost));
     let value = test_value(published.round);
     room.draw_with(rules, published.round, &value, OPENS)
@@ -163,30 +152,18 @@ fn no_other_roster_is_drawn_with_a_known_value() {
 
     let mut room = restored(&backup, rules, 1, RESTARTS);
     let differs = Err(Rejection::DrawRosterDiffers);
-    assert_eq!(
-        room.decide_lost_draw(rules, Some(published), RESTARTS),
-        differs
-    );
+    assert_eq!(room.decide_lost_draw(rules, Some(published), RESTARTS), differs);
     // People who register after the rollback know the value, even if they form the published roster.
     let reopened = &ballot(Timestamp(90_000)).rules;
     join(&mut room, reopened, 10, 11);
-    assert_eq!(
-        room.decide_lost_draw(reopened, Some(published), RESTARTS),
-        differs
-    );
+    assert_eq!(room.decide_lost_draw(reopened, Some(published), RESTARTS), differs);
 
     assert_eq!(room.decide_lost_draw(reopened, None, RESTARTS), Ok(()));
-    assert_eq!(
-        room.next_due(reopened, NEWEST, RESTARTS),
-        Some(Timestamp(90_000))
-    );
+    assert_eq!(room.next_due(reopened, NEWEST, RESTARTS), Some(Timestamp(90_000)));
     room.step(reopened, NEWEST, Timestamp(95_000));
     let closed = room.closed_roster().expect("the registration has ended");
     assert!(Beacon::Test.published_at(closed.round) > Timestamp(95_000));
-    assert_eq!(
-        (closed.people, room.lost_draw()),
-        (11, Some(LostDraw::Redrawn))
-    );
+    assert_eq!((closed.people, room.lost_draw()), (11, Some(LostDraw::Redrawn)));
     assert_eq!(
         room.decide_lost_draw(reopened, Some(published), OPENS),
         Err(Rejection::DrawNotLost)
@@ -219,8 +196,5 @@ fn another_waiting_room_is_drawn_again_with_a_future_round() {
     let mut room = restored(&with_ten_people(&plan), rules, 1, now);
     draw(&mut room, rules, now);
     assert_eq!(room.lost_draw(), Some(LostDraw::Redrawn));
-    assert_eq!(
-        room.decide_lost_draw(rules, None, now),
-        Err(Rejection::DrawNotLost)
-    );
+    assert_eq!(room.decide_lost_draw(rules, None, now), Err(Rejection::DrawNotLost));
 }

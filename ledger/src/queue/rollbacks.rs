@@ -44,9 +44,7 @@ impl WaitingRoom {
     /// The entry's `mark` identifies the last restore or repair before the buyer joined. If `late` is set, it identifies the last one
     /// before the verification.
     pub(super) fn entry(&self, index: u64, late: Option<u32>) -> Entry {
-        let is_earlier = |it: &&Rollback| {
-            it.entries <= index || late.is_some_and(|late| it.late <= u64::from(late))
-        };
+        let is_earlier = |it: &&Rollback| it.entries <= index || late.is_some_and(|late| it.late <= u64::from(late));
         let rollback = self.rollbacks.iter().rfind(is_earlier);
         let mark = rollback.map_or(0, |it| it.mark);
         Entry { index, late, mark }

@@ -237,8 +237,7 @@ impl WaitingRoom {
             if let Some(claim) = part.claims.get(number) {
                 self.claims.set(index, *claim);
             }
-            self.codes
-                .bind(index, part.codes.get(number).copied().unwrap_or(0));
+            self.codes.bind(index, part.codes.get(number).copied().unwrap_or(0));
             if let Some(mut draw) = self.draw.take_if(|draw| draw.people == index + 1) {
                 draw.order = self.order(&draw.seed, draw.people);
                 self.draw = Some(draw);

@@ -15,8 +15,7 @@ pub(super) const OPENS: Timestamp = Timestamp(100_000);
 const PSEUDONYM_KEY: [u8; 32] = [5; 32];
 
 pub(super) fn plan(capacity: u32) -> EventPlan {
-    let section =
-        |shard| examples::section(ShardId(shard), Layout::Standing { capacity }, Money(1));
+    let section = |shard| examples::section(ShardId(shard), Layout::Standing { capacity }, Money(1));
     let mut plan = examples::event(EventId(1), vec![section(1), section(2)]);
     plan.rules.sale = Sale::Scheduled;
     plan.rules.opens_at = OPENS;
@@ -86,20 +85,14 @@ fn a_waiting_room_draws_and_admits_and_the_draw_can_be_verified_from_published_d
         room.join(rules, &people(2_000, 2_001), &[], Timestamp(0)),
         Ok(vec![1_000])
     );
-    assert_eq!(
-        (room.position(1_000), room.position(0)),
-        (Some(1_000), None)
-    );
+    assert_eq!((room.position(1_000), room.position(0)), (Some(1_000), None));
 
     // The draw follows at the time of the round, and admissions at the rate.
     let drawn_at = Timestamp(101_000);
     room.draw_with(rules, 102, &test_value(102), drawn_at)
         .expect("the beacon's value");
     assert_eq!(room.state(rules), WaitingRoomState::Open);
-    assert_eq!(
-        room.next_due(rules, NEWEST, drawn_at),
-        Some(Timestamp(101_250))
-    );
+    assert_eq!(room.next_due(rules, NEWEST, drawn_at), Some(Timestamp(101_250)));
     assert_eq!(room.step(rules, NEWEST, Timestamp(102_000)), 10);
 
     // The draw can be repeated from published data.
@@ -120,20 +113,9 @@ fn a_waiting_room_draws_and_admits_and_the_draw_can_be_verified_from_published_d
         room.join(rules, &people(2_001, 2_003), &[], Timestamp(0)),
         Ok(vec![1_001, 1_002])
     );
-    assert_eq!(
-        (room.position(1_001), room.position(1_003)),
-        (Some(1_001), None)
-    );
-    assert_eq!(
-        before,
-        (0..1_000)
-            .map(|index| room.position(index))
-            .collect::<Vec<_>>()
-    );
-    assert_eq!(
-        room.reached(9, Timestamp(102_000)),
-        Some(Timestamp(102_000))
-    );
+    assert_eq!((room.position(1_001), room.position(1_003)), (Some(1_001), None));
+    assert_eq!(before, (0..1_000).map(|index| room.position(index)).collect::<Vec<_>>());
+    assert_eq!(room.reached(9, Timestamp(102_000)), Some(Timestamp(102_000)));
     assert_eq!(room.reached(10, Timestamp(102_000)), None);
 }
 
@@ -145,10 +127,7 @@ fn only_the_beacons_value_of_the_assigned_round_draws_and_not_before_its_time() 
     room.join(rules, &people(0, 10), &[], Timestamp(0))
         .expect("the lobby is open");
     let (value, drawn_at) = (test_value(102), Timestamp(101_000));
-    assert_eq!(
-        room.draw_with(rules, 102, &value, drawn_at),
-        Err(Rejection::RosterOpen)
-    );
+    assert_eq!(room.draw_with(rules, 102, &value, drawn_at), Err(Rejection::RosterOpen));
     room.step(rules, NEWEST, OPENS);
     let refused = [
         (
@@ -158,12 +137,7 @@ fn only_the_beacons_value_of_the_assigned_round_draws_and_not_before_its_time() 
             Rejection::BeaconRoundWrong { expected: 102 },
         ),
         (102, value, Timestamp(100_999), Rejection::BeaconRoundEarly),
-        (
-            102,
-            test_value(101),
-            drawn_at,
-            Rejection::BeaconSignatureWrong,
-        ),
+        (102, test_value(101), drawn_at, Rejection::BeaconSignatureWrong),
         (102, [0; 48], drawn_at, Rejection::BeaconSignatureWrong),
     ];
     for (round, value, at, why) in refused {
@@ -172,10 +146,7 @@ fn only_the_beacons_value_of_the_assigned_round_draws_and_not_before_its_time() 
     }
     assert_eq!(room.draw_with(rules, 102, &value, drawn_at), Ok(()));
     let seed = room.draw().expect("drawn").seed;
-    assert_eq!(
-        room.draw_with(rules, 102, &value, Timestamp(300_000)),
-        Ok(())
-    );
+    assert_eq!(room.draw_with(rules, 102, &value, Timestamp(300_000)), Ok(()));
     assert_eq!(room.draw().expect("drawn").seed, seed, "a repetition");
 }
 
@@ -195,20 +166,11 @@ mod trying_out_the_last_joiner {
     /// The attacker has many accounts and is the last to join. For each account, the attacker predicts the draw, and then joins with the
     /// account that gives the friend the best predicted position. `known` computes the predicted seed from the roster's Merkle root and
     /// size.
-    fn attack(
-        plan: &EventPlan,
-        opens_at: Timestamp,
-        known: impl Fn(&merkle::Hash, u64) -> merkle::Hash,
-    ) -> u64 {
+    fn attack(plan: &EventPlan, opens_at: Timestamp, known: impl Fn(&merkle::Hash, u64) -> merkle::Hash) -> u64 {
         let mut room = WaitingRoom::new(plan);
         let from = u128::from(opens_at.0) * 1_000;
-        room.join(
-            &plan.rules,
-            &people(from, from + u128::from(HONEST)),
-            &[],
-            Timestamp(0),
-        )
-        .expect("the lobby is open");
+        room.join(&plan.rules, &people(from, from + u128::from(HONEST)), &[], Timestamp(0))
+            .expect("the lobby is open");
         let with = |account: u128| {
             let mut room = room.clone();
             let last = people(from + 500 + account, from + 501 + account);
@@ -260,14 +222,9 @@ mod trying_out_the_last_joiner {
         let plan = plan(5_000);
         let friend_is_first = successes(|opens_at| {
             let newest = test_value(opens_at.0 / 1_000);
-            attack(&plan, opens_at, |root, people| {
-                draw::seed(false, root, people, &newest)
-            })
+            attack(&plan, opens_at, |root, people| draw::seed(false, root, people, &newest))
         });
-        assert!(
-            (5..=36).contains(&friend_is_first),
-            "{friend_is_first} of {DRAWS}"
-        );
+        assert!((5..=36).contains(&friend_is_first), "{friend_is_first} of {DRAWS}");
     }
 }
 
@@ -283,10 +240,7 @@ fn the_positions_of_a_thousand_draws_are_uniform() {
     let mut pairs = vec![0u64; (CELLS * CELLS) as usize];
     for number in 0..DRAWS {
         let mut room = WaitingRoom::new(&plan);
-        let buyers = people(
-            u128::from(number) * 100,
-            u128::from(number) * 100 + u128::from(PEOPLE),
-        );
+        let buyers = people(u128::from(number) * 100, u128::from(number) * 100 + u128::from(PEOPLE));
         room.join(&plan.rules, &buyers, &[], Timestamp(0))
             .expect("the lobby is open");
         draw(&mut room, &plan.rules, Timestamp(OPENS.0 + number * 7_000));
@@ -346,8 +300,7 @@ fn a_waiting_room_stops_when_paused_closed_or_sold_out_and_reports_it() {
         (0, None)
     );
     assert!(
-        room.join(&plan.rules, &people(1_000, 1_001), &[], Timestamp(0))
-            .is_ok(),
+        room.join(&plan.rules, &people(1_000, 1_001), &[], Timestamp(0)).is_ok(),
         "buyers may join while the sale is paused"
     );
 
@@ -392,11 +345,7 @@ fn a_waiting_room_stops_when_paused_closed_or_sold_out_and_reports_it() {
     let due = room
         .next_due(&plan.rules, NEWEST, Timestamp(60_000))
         .expect("buyers are waiting");
-    assert_eq!(
-        room.step(&plan.rules, NEWEST, due),
-        2,
-        "two buyers per available seat"
-    );
+    assert_eq!(room.step(&plan.rules, NEWEST, due), 2, "two buyers per available seat");
 
     plan.rules.sale = Sale::Closed;
     assert_eq!(room.state(&plan.rules), WaitingRoomState::Closed);
@@ -418,10 +367,7 @@ fn a_draw_without_buyers_is_followed_by_first_come_first_served() {
         None,
         "no buyer is waiting"
     );
-    assert_eq!(
-        room.join(&plan.rules, &people(0, 2), &[], Timestamp(0)),
-        Ok(vec![0, 1])
-    );
+    assert_eq!(room.join(&plan.rules, &people(0, 2), &[], Timestamp(0)), Ok(vec![0, 1]));
     assert_eq!(room.position(1), Some(1));
     let due = room
         .next_due(&plan.rules, NEWEST, Timestamp(90_000))

@@ -38,11 +38,7 @@ impl Sale {
 
     fn wait(&mut self, ms: u64) {
         let (rules, end) = (&self.plan.rules, self.now.plus_ms(ms));
-        while let Some(due) = self
-            .room
-            .next_due(rules, NEWEST, self.now)
-            .filter(|due| *due <= end)
-        {
+        while let Some(due) = self.room.next_due(rules, NEWEST, self.now).filter(|due| *due <= end) {
             self.now = due;
             self.room.step(rules, NEWEST, due);
         }
@@ -64,9 +60,9 @@ impl Sale {
     }
 
     fn join_unverified(&mut self, buyer: BuyerId, attempt: u32) -> u64 {
-        let joined =
-            self.room
-                .join_unverified(&self.plan.rules, &[(buyer, attempt)], &[], Timestamp(0));
+        let joined = self
+            .room
+            .join_unverified(&self.plan.rules, &[(buyer, attempt)], &[], Timestamp(0));
         joined.expect("open")[0]
     }
 
@@ -98,19 +94,11 @@ fn the_rate_counts_verified_people_and_few_more_are_called_than_it_needs() {
     for (one_in, steady_from) in [(1, 2), (2, 4), (10, 10)] {
         let mut sale = Sale::drawn(&people(0, 150_000));
         let minutes = sale.play(one_in, 14);
-        assert!(
-            minutes.iter().all(|admitted| *admitted <= 610),
-            "{minutes:?}"
-        );
-        let is_steady = minutes[steady_from..]
-            .iter()
-            .all(|admitted| *admitted >= 590);
+        assert!(minutes.iter().all(|admitted| *admitted <= 610), "{minutes:?}");
+        let is_steady = minutes[steady_from..].iter().all(|admitted| *admitted >= 590);
         assert!(is_steady, "one in {one_in}: {minutes:?}");
         let status = sale.status();
-        assert!(
-            status.called / one_in <= status.admitted + 4 * 600,
-            "{status:?}"
-        );
+        assert!(status.called / one_in <= status.admitted + 4 * 600, "{status:?}");
         let error = u64::from(status.verified_percent).abs_diff(100 / one_in);
         assert!(error <= 3, "{status:?}");
     }
@@ -134,22 +122,14 @@ fn admission_waits_for_a_called_position_and_a_late_one_goes_next() {
     assert_eq!((sale.status().called, sale.status().cursor), (1_800, 0));
     sale.wait(20_000);
     let late = sale.verify(first);
-    assert_eq!(
-        (sale.room.position(late.index), late.late),
-        (Some(0), Some(0))
-    );
+    assert_eq!((sale.room.position(late.index), late.late), (Some(0), Some(0)));
     assert!(sale.room.is_admitted(others[0].index) && !sale.room.is_admitted(late.index));
     let (before, copy) = (sale.status(), sale.room.view().image(0, false));
     let copy = RoomCopy::new(&sale.plan, copy, None);
     assert_eq!(copy.view().status(&sale.plan.rules).late, 1);
 
     // With one admission in a step, the cursor stays where it is. A copy has to learn of it all the same.
-    sale.plan
-        .rules
-        .queue
-        .as_mut()
-        .expect("a room")
-        .admit_per_minute = 60;
+    sale.plan.rules.queue.as_mut().expect("a room").admit_per_minute = 60;
     while !sale.room.is_admitted(late.index) {
         sale.wait(250);
     }
@@ -179,21 +159,12 @@ fn a_strangers_join_reveals_no_position_and_takes_none() {
 
     // The drawn positions of Bob and Cem lapse. Bob has joined since, and Cem has not.
     sale.wait(2 * CALL_GRACE_MS);
-    sale.plan
-        .rules
-        .queue
-        .as_mut()
-        .expect("a room")
-        .admit_per_minute = 0;
-    assert_eq!(
-        [5, 6].map(|attempt| sale.join_unverified(bob, attempt)),
-        [103, 104]
-    );
+    sale.plan.rules.queue.as_mut().expect("a room").admit_per_minute = 0;
+    assert_eq!([5, 6].map(|attempt| sale.join_unverified(bob, attempt)), [103, 104]);
     sale.wait(LATE_VERIFICATION_MS);
     let entries = [bob, cem, bob, cem].map(|buyer| sale.verify(buyer).to_number());
     assert_eq!(entries, [103, 105, 103, 105]);
-    let is_verified =
-        |claim: &&Claim| matches!(claim.standing, Standing::Verified | Standing::Late(_));
+    let is_verified = |claim: &&Claim| matches!(claim.standing, Standing::Verified | Standing::Late(_));
     assert_eq!(sale.room.claims().iter().filter(is_verified).count(), 3);
 
     let mut restored = WaitingRoom::restore(&sale.plan, sale.room.save());
@@ -206,12 +177,7 @@ fn a_strangers_join_reveals_no_position_and_takes_none() {
         .expect("open");
     assert_ne!(digest(&restored), digest(&sale.room));
 
-    sale.plan
-        .rules
-        .queue
-        .as_mut()
-        .expect("a room")
-        .verify_at_turn = false;
+    sale.plan.rules.queue.as_mut().expect("a room").verify_at_turn = false;
     let refused = sale
         .room
         .join_unverified(&sale.plan.rules, &[(ann, 9)], &[], Timestamp(0));

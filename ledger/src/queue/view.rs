@@ -1,9 +1,7 @@
 //! A waiting room as buyers see it: in a ledger, or in a copy without the roster (ADR 0100).
 
 use super::order::QueueOrder;
-use super::{
-    ClosedRoster, Draw, Entry, LostDraw, SavedWaitingRoom, WaitingRoom, WaitingRoomStatus,
-};
+use super::{ClosedRoster, Draw, Entry, LostDraw, SavedWaitingRoom, WaitingRoom, WaitingRoomStatus};
 use crate::events::{EventPlan, EventRules};
 use crate::ids::Timestamp;
 

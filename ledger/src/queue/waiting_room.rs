@@ -350,16 +350,9 @@ impl WaitingRoom {
             late: calls.late_waiting(),
             called: calls.called,
             verified_percent: calls.verified_percent(cursor) as u8,
-            admit_per_minute: rules
-                .queue
-                .as_ref()
-                .map_or(0, |queue| queue.admit_per_minute),
+            admit_per_minute: rules.queue.as_ref().map_or(0, |queue| queue.admit_per_minute),
             available: self.available(),
-            held: self
-                .stock
-                .iter()
-                .map(|(_, stock)| u64::from(stock.held))
-                .sum(),
+            held: self.stock.iter().map(|(_, stock)| u64::from(stock.held)).sum(),
         }
     }
 
@@ -453,11 +446,7 @@ impl WaitingRoom {
         let draw = self.draw.as_ref()?;
         let position = draw.position(index)?;
         let path = self.roster.proof(index, draw.people)?;
-        Some(Proof {
-            index,
-            position,
-            path,
-        })
+        Some(Proof { index, position, path })
     }
 
     /// Heap memory in bytes.
@@ -479,17 +468,12 @@ impl WaitingRoom {
                 // A ballot's round follows from the end of its registration, so that a rollback leaves no choice of rounds. After a
                 // longer delay, the roster would not be published well before that round's value.
                 let end = rules.ballot().map(|ballot| ballot.closes_at);
-                let is_on_time = |end: &Timestamp| {
-                    version >= version::ROLLBACKS && now.since_ms(*end) <= beacon.delay_ms() / 2
-                };
-                let (closed, unverified) =
-                    self.roster_at(*beacon, end.filter(is_on_time).unwrap_or(now));
+                let is_on_time =
+                    |end: &Timestamp| version >= version::ROLLBACKS && now.since_ms(*end) <= beacon.delay_ms() / 2;
+                let (closed, unverified) = self.roster_at(*beacon, end.filter(is_on_time).unwrap_or(now));
                 self.set_closed(closed, unverified, now);
             }
-            DrawRules::Secret {
-                secret,
-                public_value,
-            } => {
+            DrawRules::Secret { secret, public_value } => {
                 let (people, root) = (self.roster.len(), self.roster.tree_root());
                 let seed = draw::secret_seed(secret, &root, people, public_value);
                 self.set_draw(people, root, seed, public_value, now);
@@ -497,12 +481,7 @@ impl WaitingRoom {
         }
     }
 
-    pub(super) fn set_closed(
-        &mut self,
-        closed: ClosedRoster,
-        unverified: Vec<u32>,
-        now: Timestamp,
-    ) {
+    pub(super) fn set_closed(&mut self, closed: ClosedRoster, unverified: Vec<u32>, now: Timestamp) {
         self.closed = Some(closed);
         self.roster.groups.unverified = unverified;
         if closed.people < 2 {
@@ -538,14 +517,7 @@ impl WaitingRoom {
         self.set_draw(people, root, seed, signature, now);
     }
 
-    fn set_draw(
-        &mut self,
-        people: u64,
-        root: Hash,
-        seed: Hash,
-        public_value: &[u8],
-        now: Timestamp,
-    ) {
+    fn set_draw(&mut self, people: u64, root: Hash, seed: Hash, public_value: &[u8], now: Timestamp) {
         self.draw = Some(Draw {
             at: now,
             people,
@@ -561,16 +533,11 @@ impl WaitingRoom {
     /// is never below the cursor, so lowering the number of winners revokes no admission.
     fn admissible(&self, joined: u64, rules: &EventRules) -> u64 {
         let winners = |ballot: Ballot| self.cursor().max(ballot.winners.into());
-        rules
-            .ballot()
-            .map_or(joined, |ballot| joined.min(winners(ballot)))
+        rules.ballot().map_or(joined, |ballot| joined.min(winners(ballot)))
     }
 
     fn available(&self) -> u64 {
-        self.stock
-            .iter()
-            .map(|(_, stock)| u64::from(stock.available))
-            .sum()
+        self.stock.iter().map(|(_, stock)| u64::from(stock.available)).sum()
     }
 
     fn terms(&self, rules: &EventRules, version: u16) -> Terms {
@@ -610,9 +577,6 @@ impl Times {
         let opens_at = opens_at.max(rules.phases_until());
         let closes_at = rules.ballot().map_or(opens_at, |ballot| ballot.closes_at);
         let is_possible = rules.phases_until() < NEVER && !rules.has_phase_ended(now);
-        is_possible.then_some(Self {
-            closes_at,
-            opens_at,
-        })
+        is_possible.then_some(Self { closes_at, opens_at })
     }
 }

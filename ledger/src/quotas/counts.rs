@@ -40,9 +40,7 @@ impl Ledger {
     /// Tickets in other shards are not included.
     pub fn own_count(&self, event: EventId, counter: Counter) -> u32 {
         match counter {
-            Counter::Voucher(_) | Counter::Code { .. } | Counter::BankTransfers => {
-                self.vouchers.get(event, counter)
-            }
+            Counter::Voucher(_) | Counter::Code { .. } | Counter::BankTransfers => self.vouchers.get(event, counter),
             Counter::Of(Claimant::Card(card)) => self.instruments.seats(event, card),
             Counter::Of(Claimant::Person(person)) => {
                 u32::from(self.buyer(event, person).seats)
@@ -59,8 +57,7 @@ impl Ledger {
         let other_nights = self.count_at_other_nights(event, Claimant::Person(person));
         let elsewhere = elsewhere.saturating_add(other_nights);
         let elsewhere = u16::try_from(elsewhere).unwrap_or(u16::MAX);
-        self.received_tickets(event, person)
-            .saturating_add(elsewhere)
+        self.received_tickets(event, person).saturating_add(elsewhere)
     }
 
     /// Number of the valid tickets of an event in this shard that a person has received from others.
@@ -83,11 +80,7 @@ impl Ledger {
             .prepared_steps()
             .filter(|it| matches!(it.step, Step::Tickets { change, .. } if change == accept));
         let tickets = steps.flat_map(|it| &it.grant.tickets);
-        let is_extra = |id| {
-            self.tickets()
-                .get(id)
-                .is_some_and(|it| self.is_extra(it.section))
-        };
+        let is_extra = |id| self.tickets().get(id).is_some_and(|it| self.is_extra(it.section));
         tickets
             .filter(|it| it.event == event && it.buyer != to && !is_extra(it.id))
             .count() as u32
@@ -116,39 +109,18 @@ impl Ledger {
 
     /// How many of the requested `tickets` the present command may add without exceeding any of `limits`. One shard must enforce all of
     /// these limits. If that is another shard, it is asked to reserve the tickets.
-    pub(crate) fn quota(
-        &mut self,
-        event: EventId,
-        limits: &[(Counter, u32)],
-        tickets: u32,
-    ) -> Result<u32, Rejection> {
-        let keeper = limits
-            .first()
-            .and_then(|(it, _)| self.other_keeper(event, *it));
+    pub(crate) fn quota(&mut self, event: EventId, limits: &[(Counter, u32)], tickets: u32) -> Result<u32, Rejection> {
+        let keeper = limits.first().and_then(|(it, _)| self.other_keeper(event, *it));
         let Some(keeper) = keeper else {
             return Ok(self.quota_left(event, limits).min(tickets));
         };
         let limits = limits.to_vec();
-        Ok(self
-            .ask_one(
-                keeper,
-                Step::Quota {
-                    event,
-                    limits,
-                    tickets,
-                },
-            )?
-            .quota)
+        Ok(self.ask_one(keeper, Step::Quota { event, limits, tickets })?.quota)
     }
 
     /// Prepares [`Step::Quota`]: reserves tickets against purchase limits. `limits` lists each limit's counter with its maximum. The number
     /// reserved is `tickets`, or fewer if one of the limits has less room left.
-    pub(crate) fn reserve_quota(
-        &mut self,
-        event: EventId,
-        limits: &[(Counter, u32)],
-        tickets: u32,
-    ) -> Answer {
+    pub(crate) fn reserve_quota(&mut self, event: EventId, limits: &[(Counter, u32)], tickets: u32) -> Answer {
         self.events.get(&event).ok_or(Rejection::EventUnknown)?;
         let quota = self.quota_left(event, limits).min(tickets);
         self.quotas.reserve(event, limits, quota);
@@ -160,13 +132,7 @@ impl Ledger {
 
     /// Handles [`Message::Count`]: stores how many tickets the shard `from` has counted towards a limit per person, card or promo code. The
     /// count is stored even if the event is not installed in this shard yet.
-    pub(crate) fn record_count(
-        &mut self,
-        from: ShardId,
-        event: EventId,
-        counter: Counter,
-        tickets: u32,
-    ) {
+    pub(crate) fn record_count(&mut self, from: ShardId, event: EventId, counter: Counter, tickets: u32) {
         if !self.has_removed(event) && !self.archive.is_dropped(event) {
             self.quotas.change_count(event, (counter, from), |before| {
                 if planted!(CodeCountedTwice) {

@@ -43,33 +43,22 @@ impl Ledger {
             .filter(|(key, _)| !self.event(key.event).is_some_and(|it| it.plan.is_phase()))
             .map(|(key, _)| (key.event, key.buyer));
         let closed = self.closed_orders().map(|order| (order.event, order.buyer));
-        let people = buyers
-            .chain(closed)
-            .map(|(event, it)| (event, Claimant::Person(it)));
+        let people = buyers.chain(closed).map(|(event, it)| (event, Claimant::Person(it)));
         let cards = self
             .instruments
             .iter()
             .map(|(_, it)| (it.event, Claimant::Card(it.instrument)));
-        let pending = self
-            .pending_transactions()
-            .filter_map(|it| match &it.command {
-                Command::OpenOrder(open) => Some((open.event, Claimant::Person(open.buyer))),
-                _ => None,
-            });
-        let known = self
-            .quotas
-            .homes()
-            .map(|(event, claimant, _)| (event, claimant));
+        let pending = self.pending_transactions().filter_map(|it| match &it.command {
+            Command::OpenOrder(open) => Some((open.event, Claimant::Person(open.buyer))),
+            _ => None,
+        });
+        let known = self.quotas.homes().map(|(event, claimant, _)| (event, claimant));
         people.chain(cards).chain(pending).chain(known).collect()
     }
 
     /// Handles [`Command::ClaimHomes`](crate::Command::ClaimHomes): assigns home shards to buyers and cards that have none, and
     /// returns the home of each.
-    pub(crate) fn claim_homes(
-        &mut self,
-        event: EventId,
-        claims: &[(Claimant, ShardId)],
-    ) -> Outcome {
+    pub(crate) fn claim_homes(&mut self, event: EventId, claims: &[(Claimant, ShardId)]) -> Outcome {
         if !self.has_transactions() {
             return Err(Rejection::VersionOld);
         }
@@ -89,17 +78,10 @@ impl Ledger {
             let known = known.filter(|_| !planted!(SecondClaimWins));
             self.claim_home(event, *claimant, known.unwrap_or(*wanted))
         });
-        Ok(Acceptance::HomesClaimed {
-            homes: homes.collect(),
-        })
+        Ok(Acceptance::HomesClaimed { homes: homes.collect() })
     }
 
-    pub(crate) fn claim_home(
-        &mut self,
-        event: EventId,
-        claimant: Claimant,
-        wanted: ShardId,
-    ) -> ShardId {
+    pub(crate) fn claim_home(&mut self, event: EventId, claimant: Claimant, wanted: ShardId) -> ShardId {
         if let Some(home) = self.home_of(event, claimant)
             && !planted!(SecondClaimWins)
         {

@@ -50,12 +50,7 @@ impl Quotas {
         counts.fold(0, |sum, (_, count)| sum.saturating_add(count))
     }
 
-    pub(crate) fn change_count(
-        &mut self,
-        event: EventId,
-        key: (Counter, ShardId),
-        change: impl FnOnce(u32) -> u32,
-    ) {
+    pub(crate) fn change_count(&mut self, event: EventId, key: (Counter, ShardId), change: impl FnOnce(u32) -> u32) {
         let counts = self.counts.entry(event).or_default();
         let count = change(counts.remove(&key).unwrap_or(0));
         if count > 0 {
@@ -97,10 +92,7 @@ impl Quotas {
         self.homes.keys().flat_map(|event| self.homes_of(*event))
     }
 
-    pub(crate) fn homes_of(
-        &self,
-        event: EventId,
-    ) -> impl Iterator<Item = (EventId, Claimant, ShardId)> + '_ {
+    pub(crate) fn homes_of(&self, event: EventId) -> impl Iterator<Item = (EventId, Claimant, ShardId)> + '_ {
         let homes = self.homes.get(&event).into_iter().flatten();
         homes.map(move |(claimant, home)| (event, *claimant, *home))
     }
@@ -109,10 +101,7 @@ impl Quotas {
         self.counts.keys().flat_map(|event| self.counts_of(*event))
     }
 
-    pub(crate) fn counts_of(
-        &self,
-        event: EventId,
-    ) -> impl Iterator<Item = (EventId, Counter, ShardId, u32)> + '_ {
+    pub(crate) fn counts_of(&self, event: EventId) -> impl Iterator<Item = (EventId, Counter, ShardId, u32)> + '_ {
         let counts = self.counts.get(&event).into_iter().flatten();
         counts.map(move |((counter, shard), count)| (event, *counter, *shard, *count))
     }

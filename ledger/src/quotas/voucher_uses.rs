@@ -120,11 +120,7 @@ impl Order {
         let mut before = 0;
         let mut returned = 0;
         for (number, leg) in self.legs.iter().enumerate() {
-            returned |= self
-                .returned_seats(number)
-                .0
-                .checked_shl(before)
-                .unwrap_or(0);
+            returned |= self.returned_seats(number).0.checked_shl(before).unwrap_or(0);
             before += u32::from(leg.count());
         }
         used.places.without(PlaceMask(returned)).count().into()

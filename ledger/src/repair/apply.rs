@@ -50,8 +50,7 @@ impl Ledger {
         if shard_generation::of(last) >= epoch {
             return Ok(Acceptance::Acknowledged);
         }
-        self.inboxes
-            .restore(peer, shard_generation::rebase(last, epoch));
+        self.inboxes.restore(peer, shard_generation::rebase(last, epoch));
         self.outboxes.restart(peer, epoch, received, survives_fence);
         self.abort_transactions_with(peer);
         for (event, state) in &self.events {
@@ -70,13 +69,7 @@ impl Ledger {
         Ok(Acceptance::Acknowledged)
     }
 
-    fn handle_lost(
-        &mut self,
-        from: ShardId,
-        received: u64,
-        message: &Message,
-        now: Timestamp,
-    ) -> Outcome {
+    fn handle_lost(&mut self, from: ShardId, received: u64, message: &Message, now: Timestamp) -> Outcome {
         if received != self.inboxes.last(from) {
             return Err(Rejection::Busy);
         }
@@ -87,8 +80,7 @@ impl Ledger {
     fn free_leg(&mut self, key: LegKey, generation: HoldGeneration, now: Timestamp) -> Outcome {
         self.check_unlocked([Lock::Leg(key)])?;
         let leg = self.seats.leg(key).filter(|leg| {
-            leg.generation == generation
-                && (key.order.home() != self.shard || leg.state == LegState::Releasing)
+            leg.generation == generation && (key.order.home() != self.shard || leg.state == LegState::Releasing)
         });
         if leg.is_some() && self.seats.undo_hold(key, now, &mut self.due) {
             Ok(Acceptance::Acknowledged)
@@ -113,13 +105,7 @@ impl Ledger {
 
     /// Recreates a payment attempt that had begun in the log entries which the shard has lost. The attempt's outcome is marked as unknown,
     /// so the payment worker asks the provider for it. The order then continues as if the provider's answer had been delayed.
-    fn resume_lost_payment(
-        &mut self,
-        id: OrderId,
-        attempt: u8,
-        reference: &PaymentRef,
-        now: Timestamp,
-    ) -> Outcome {
+    fn resume_lost_payment(&mut self, id: OrderId, attempt: u8, reference: &PaymentRef, now: Timestamp) -> Outcome {
         let order = self.orders.get(&id).ok_or(Rejection::OrderUnknown)?;
         let keys = (0..order.legs.len()).map(|leg| order.leg_key(leg));
         let own: Vec<_> = keys.filter_map(|key| self.seats.leg(key)).collect();
@@ -135,8 +121,7 @@ impl Ledger {
         self.abort_transaction_of(id);
         for leg in own {
             self.seats.extend(leg.key, now.plus_ms(1), &mut self.due);
-            self.seats
-                .pin(leg.key, leg.generation, now, &mut self.due)?;
+            self.seats.pin(leg.key, leg.generation, now, &mut self.due)?;
         }
         if let Some(order) = self.orders.get_mut(&id) {
             order.attempts = attempt - 1;
@@ -150,12 +135,7 @@ impl Ledger {
         Ok(Acceptance::Acknowledged)
     }
 
-    pub(super) fn end_unpaid_order(
-        &mut self,
-        id: OrderId,
-        is_sold: bool,
-        now: Timestamp,
-    ) -> Outcome {
+    pub(super) fn end_unpaid_order(&mut self, id: OrderId, is_sold: bool, now: Timestamp) -> Outcome {
         let order = self.orders.get(&id).ok_or(Rejection::OrderUnknown)?;
         if order.was_paid() || order.is_sold() != is_sold {
             return Err(Rejection::OrderInPayment);
@@ -163,9 +143,7 @@ impl Ledger {
         self.payments.change(order.payment_key(), |attempt| {
             use AttemptState::*;
             match attempt.state {
-                Authorizing | AwaitingBuyer | Resuming | Capturing => {
-                    attempt.enter(Cancelling, now)
-                }
+                Authorizing | AwaitingBuyer | Resuming | Capturing => attempt.enter(Cancelling, now),
                 Captured => attempt.enter(Refunding, now),
                 _ => return,
             }
@@ -178,19 +156,10 @@ impl Ledger {
 
     /// Refunds tickets whose seats a repair has taken away. With `keeps_money`, the tickets become void without a refund. If the order has
     /// reached its limit of partial refunds, the whole order is refunded.
-    fn refund_lost_tickets(
-        &mut self,
-        id: OrderId,
-        tickets: &[TicketId],
-        keeps_money: bool,
-        now: Timestamp,
-    ) -> Outcome {
+    fn refund_lost_tickets(&mut self, id: OrderId, tickets: &[TicketId], keeps_money: bool, now: Timestamp) -> Outcome {
         self.check_unlocked([Lock::Order(id)])?;
         let fee = Fee::share(if keeps_money { WHOLE } else { 0 });
-        match self
-            .dry_run_copy([id])
-            .refund_tickets_less_fee(id, tickets, fee, now)
-        {
+        match self.dry_run_copy([id]).refund_tickets_less_fee(id, tickets, fee, now) {
             Ok(_) => self.refund_tickets_less_fee(id, tickets, fee, now),
             Err(Rejection::RefundsMax) => self.start_refund(id, now),
             Err(rejection) => Err(rejection),
@@ -215,10 +184,7 @@ impl Order {
 pub(super) fn survives_fence(message: &Message) -> bool {
     matches!(
         message,
-        Message::Credit { .. }
-            | Message::Finish { .. }
-            | Message::EndListing { .. }
-            | Message::ReportStock { .. }
+        Message::Credit { .. } | Message::Finish { .. } | Message::EndListing { .. } | Message::ReportStock { .. }
     )
 }
 

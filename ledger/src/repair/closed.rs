@@ -45,9 +45,7 @@ impl Ledger {
     /// Handles [`RepairStep::Open`](crate::command::RepairStep::Open): ends the repair of this shard, and lets its orders and
     /// deadlines continue.
     pub(super) fn open_shard(&mut self, generation: u8, now: Timestamp) -> Outcome {
-        let since = self
-            .closed_since
-            .filter(|_| generation == self.generation());
+        let since = self.closed_since.filter(|_| generation == self.generation());
         let since = since.ok_or(Rejection::Malformed)?;
         self.closed_since = None;
         for id in self.orders_where(|order| !order.is_sold()) {
@@ -81,16 +79,11 @@ impl Ledger {
     fn end_holds_of_paused_sales(&mut self, now: Timestamp) -> Outcome {
         let is_doubtful = |order: &Order| {
             let sale = self.event(order.event).map(|it| it.plan.rules.sale);
-            sale == Some(Sale::Paused)
-                && !order.is_sold()
-                && !order.was_paid()
-                && !order.is_reservation()
+            sale == Some(Sale::Paused) && !order.is_sold() && !order.was_paid() && !order.is_reservation()
         };
         for id in self.orders_where(is_doubtful) {
             match self.orders.get_mut(&id) {
-                Some(order) if order.accepts_payment_results() => {
-                    order.forbid_further_payments(now)
-                }
+                Some(order) if order.accepts_payment_results() => order.forbid_further_payments(now),
                 _ => drop(self.end_unpaid_order(id, false, now)?),
             }
         }

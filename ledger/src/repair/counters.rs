@@ -13,18 +13,13 @@ use crate::quotas::Claimant;
 
 /// Plans the steps that restore two kinds of lost records: the home shards of buyers and cards, which other shards still have, and
 /// the ticket counts for purchase limits that a shard has missed.
-pub(super) fn compare(
-    shards: &Shards<'_>,
-    registrar: fn(&EventPlan, Claimant) -> ShardId,
-    round: &mut Round,
-) {
+pub(super) fn compare(shards: &Shards<'_>, registrar: fn(&EventPlan, Claimant) -> ShardId, round: &mut Round) {
     for plan in shards.events().filter(|plan| shards.is_complete(plan)) {
         let event = plan.event;
         for ledger in shards.closed() {
             let homes = shards.all().flat_map(|it| it.quotas.homes_of(event));
             let lost = homes.filter(|(_, claimant, _)| {
-                registrar(plan, *claimant) == ledger.shard
-                    && ledger.home_of(event, *claimant).is_none()
+                registrar(plan, *claimant) == ledger.shard && ledger.home_of(event, *claimant).is_none()
             });
             let lost: BTreeMap<_, _> = lost.map(|(_, claimant, home)| (claimant, home)).collect();
             for claims in Vec::from_iter(lost).chunks(CLAIMS_PER_COMMAND_MAX) {

@@ -21,10 +21,7 @@ pub enum Finding {
     /// the sale has to be paused.
     UnknownSeats { event: EventId },
     /// The repair has found a payment whose order was lost. The repair cancels or refunds that payment.
-    LostPayment {
-        order: OrderId,
-        reference: PaymentRef,
-    },
+    LostPayment { order: OrderId, reference: PaymentRef },
     /// An order was cancelled during its payment, because its seats have been released or belong to another order. The buyer gets the money
     /// back.
     Cancelled { order: OrderId },
@@ -99,9 +96,7 @@ impl Measure {
         match (section.map(|it| &mut it.layout), seats) {
             (Some(Layout::Seated(grid)), LegSeats::Numbered(seats)) => {
                 for seat in seats.as_slice() {
-                    if let (true, Err(at)) =
-                        (grid.has_seat(*seat), grid.blocked.binary_search(seat))
-                    {
+                    if let (true, Err(at)) = (grid.has_seat(*seat), grid.blocked.binary_search(seat)) {
                         grid.blocked.insert(at, *seat);
                     }
                 }

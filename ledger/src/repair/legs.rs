@@ -32,27 +32,16 @@ pub(super) fn free_orphans(shards: &Shards<'_>, round: &mut Round) {
 
 fn free_if_orphan(shards: &Shards<'_>, ledger: &Ledger, leg: &Leg, round: &mut Round) {
     let (key, generation, home) = (leg.key, leg.generation, leg.key.order.home());
-    let free = (
-        ledger.shard,
-        RepairStep::Free {
-            leg: key,
-            generation,
-        },
-    );
+    let free = (ledger.shard, RepairStep::Free { leg: key, generation });
     if leg.state == LegState::Releasing {
-        return round
-            .steps
-            .extend(shards.is_closed(ledger.shard).then_some(free));
+        return round.steps.extend(shards.is_closed(ledger.shard).then_some(free));
     }
     if !shards.may_differ(ledger.shard, home) {
         return;
     }
     let order = shards.order(key.order).filter(|order| has_seats(order));
     let part = order.and_then(|order| order.legs.get(usize::from(key.leg)));
-    match part
-        .filter(|it| it.shard == ledger.shard)
-        .map(|it| it.generation())
-    {
+    match part.filter(|it| it.shard == ledger.shard).map(|it| it.generation()) {
         Some(Some(known)) if known == generation => {}
         // The order is still being opened.
         Some(None) if leg.state == LegState::Held => {}
@@ -64,9 +53,9 @@ fn free_if_orphan(shards: &Shards<'_>, ledger: &Ledger, leg: &Leg, round: &mut R
         }
         _ if leg.state != LegState::Sold => round.steps.push(free),
         _ => {
-            let has_ended = shards.get(home).is_some_and(|home| {
-                home.order(key.order).is_some() || home.closed_order(key.order).is_some()
-            });
+            let has_ended = shards
+                .get(home)
+                .is_some_and(|home| home.order(key.order).is_some() || home.closed_order(key.order).is_some());
             if shards.is_closed(home) && (order.is_some() || !has_ended) {
                 round.lose_seats(leg);
             }
@@ -160,11 +149,7 @@ impl Claim<'_> {
     /// order ends. Nothing is planned if the order has already returned all of these seats.
     fn give_up(&self, shards: &Shards<'_>, seats: SeatMask, round: &mut Round) {
         let ticket = |ordinal| ticket_id(self.ledger.shard, self.key(), ordinal);
-        let tickets: Vec<_> = seats
-            .without(self.returned())
-            .ordinals()
-            .map(ticket)
-            .collect();
+        let tickets: Vec<_> = seats.without(self.returned()).ordinals().map(ticket).collect();
         if !tickets.is_empty() {
             shards.evict(self.order, tickets, round);
         }
@@ -230,13 +215,10 @@ impl Claim<'_> {
         let (section, table) = (self.section(), &self.ledger.seats);
         let rank = (self.order.is_sold(), self.held.generation);
         // The commit of a later payment asks for listed tickets by itself.
-        let takes_listed =
-            self.order.is_sold() || self.is_pinned() && !self.order.has_listed_seats();
+        let takes_listed = self.order.is_sold() || self.is_pinned() && !self.order.has_listed_seats();
         let mut rivals = Vec::new();
         for (ordinal, seat) in (0..).zip(self.seats()) {
-            let listed = table
-                .ticket_on_sale(section, *seat)
-                .filter(|_| takes_listed);
+            let listed = table.ticket_on_sale(section, *seat).filter(|_| takes_listed);
             let listed = listed.and_then(|ticket| table.leg(ticket.leg_key()));
             let legs = listed.into_iter().chain(table.leg_of_seat(section, *seat));
             for leg in legs.filter(|leg| leg.key != self.key()) {
@@ -271,9 +253,7 @@ impl Claim<'_> {
     fn update(&self, state: LegState, found: Option<Leg>, round: &mut Round) {
         let (leg, number, until) = (self.key(), usize::from(self.held.leg), self.order.until);
         let count = |from, to, wanted: &dyn Fn(&Message) -> bool| {
-            Shards::undelivered(from, to)
-                .filter(|it| wanted(it.1))
-                .count()
+            Shards::undelivered(from, to).filter(|it| wanted(it.1)).count()
         };
         let pin = Message::Pin {
             leg,
@@ -287,17 +267,12 @@ impl Claim<'_> {
             self.send(pin, round);
         } else if state == LegState::Pinned && self.order.is_hold() {
             self.send(Message::Unpin { leg, until }, round);
-        } else if state == LegState::Held
-            && found.is_some_and(|it| it.until < self.ledger.leg_until(leg, until))
-        {
+        } else if state == LegState::Held && found.is_some_and(|it| it.until < self.ledger.leg_until(leg, until)) {
             self.send(Message::Extend { leg, until }, round);
         }
-        let is_answer =
-            |it: &Message| matches!(it, Message::LegSold { leg: sold, .. } if *sold == leg);
-        let lacks_tickets = || {
-            self.order.leg_tickets(number).is_empty()
-                && count(self.ledger, self.home, &is_answer) == 0
-        };
+        let is_answer = |it: &Message| matches!(it, Message::LegSold { leg: sold, .. } if *sold == leg);
+        let lacks_tickets =
+            || self.order.leg_tickets(number).is_empty() && count(self.ledger, self.home, &is_answer) == 0;
         if self.order.is_sold() && (state != LegState::Sold || lacks_tickets()) {
             self.send(Message::Sell { leg }, round);
         }

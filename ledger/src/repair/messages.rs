@@ -68,9 +68,7 @@ pub(super) fn finish_transactions(shards: &Shards<'_>, round: &mut Round) {
     let mut transactions = BTreeMap::<_, BTreeMap<ShardId, Vec<&Prepared>>>::new();
     for ledger in shards.all() {
         let steps = ledger.prepared_steps();
-        for step in
-            steps.filter(|it| shards.is_closed(it.coordinator) || shards.is_closed(ledger.shard))
-        {
+        for step in steps.filter(|it| shards.is_closed(it.coordinator) || shards.is_closed(ledger.shard)) {
             let key = (step.coordinator, step.transaction);
             let of_shards = transactions.entry(key).or_default();
             of_shards.entry(ledger.shard).or_default().push(step);
@@ -105,15 +103,12 @@ fn shows_commit(shards: &Shards<'_>, Prepared { step, grant, .. }: &Prepared) ->
     refunds.any(|refund| is_given_up(refund.order, &refund.tickets))
         || match step {
             Step::TradeIn(exchange) => {
-                shards.order(exchange.order).is_some()
-                    || is_given_up(exchange.from, &exchange.tickets)
+                shards.order(exchange.order).is_some() || is_given_up(exchange.from, &exchange.tickets)
             }
             Step::Sell { hold, .. } => {
                 let order = shards.order(hold.leg.order);
                 let leg = order.and_then(|it| it.legs.get(usize::from(hold.leg.leg)));
-                leg.is_some_and(|leg| {
-                    leg.generation() == grant.legs.first().map(|it| it.generation)
-                })
+                leg.is_some_and(|leg| leg.generation() == grant.legs.first().map(|it| it.generation))
             }
             _ => false,
         }

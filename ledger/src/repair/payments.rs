@@ -32,9 +32,7 @@ pub struct ProviderPayment {
 pub(super) fn compare(shards: &Shards<'_>, payments: &[ProviderPayment], round: &mut Round) {
     for payment in payments.iter().filter(|_| !planted!(LostPaymentKept)) {
         let id = payment.order;
-        let home = shards
-            .get(id.home())
-            .filter(|it| shards.is_closed(it.shard));
+        let home = shards.get(id.home()).filter(|it| shards.is_closed(it.shard));
         let Some(home) = home.filter(|home| !knows(home, payment)) else {
             continue;
         };
@@ -103,10 +101,7 @@ fn report_seats(shards: &Shards<'_>, home: &Ledger, payment: &ProviderPayment, r
     for plan in home.events().map(|it| &it.plan).filter(|_| !are_all) {
         let was_on_sale = plan.rules.sale == Sale::Open
             || plan.rules.sale == Sale::Scheduled && plan.rules.opens_at <= home.now()
-            || !plan.rules.sale.is_over()
-                && home
-                    .phases(plan.event)
-                    .any(|it| it.rules.opens_at <= home.now());
+            || !plan.rules.sale.is_over() && home.phases(plan.event).any(|it| it.rules.opens_at <= home.now());
         if was_on_sale && event.is_none_or(|it| it == plan.event) && has_unsold_seats(plan.event) {
             let event = plan.event;
             round.findings.push(Finding::UnknownSeats { event });

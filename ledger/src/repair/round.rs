@@ -22,11 +22,7 @@ type Comparison<'a> = &'a dyn Fn(&Shards<'_>, &mut Round);
 /// `ledgers` are the states of all shards. Each must have the catalogue's present event plans, and must have applied the steps of all
 /// earlier rounds. `payments` are the payments that the provider has authorized or captured since the surviving copies were made, except
 /// those of archived orders.
-pub fn next_round(
-    ledgers: &[&Ledger],
-    payments: &[ProviderPayment],
-    registrar: Registrar,
-) -> Round {
+pub fn next_round(ledgers: &[&Ledger], payments: &[ProviderPayment], registrar: Registrar) -> Round {
     let shards = Shards(ledgers.iter().map(|it| (it.shard, *it)).collect());
     // Each comparison relies on the agreement that the earlier ones have reached.
     let comparisons: [Comparison<'_>; 11] = [

@@ -107,10 +107,7 @@ impl<'a> Shards<'a> {
     }
 
     /// The messages of `from` that `to` has not applied, with their numbers.
-    pub(super) fn undelivered(
-        from: &'a Ledger,
-        to: &Ledger,
-    ) -> impl Iterator<Item = (u64, &'a Message)> + use<'a> {
+    pub(super) fn undelivered(from: &'a Ledger, to: &Ledger) -> impl Iterator<Item = (u64, &'a Message)> + use<'a> {
         let next = to.received_through(from.shard) + 1;
         from.outbox(to.shard).into_iter().flat_map(move |outbox| {
             let (first, messages) = outbox.from(next, usize::MAX);

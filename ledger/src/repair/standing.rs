@@ -30,14 +30,7 @@ pub(super) fn compare(shards: &Shards<'_>, round: &mut Round) {
 /// Plans the corrections of a repair for standing sections that together are booked beyond their `capacity`. Unsold orders are ended,
 /// oldest first, until the rest fits. Tickets that are listed for resale are refunded if no place is left for them. If the sold tickets
 /// alone exceed the capacity, this is reported but not corrected.
-fn fit(
-    shards: &Shards<'_>,
-    ledger: &Ledger,
-    event: EventId,
-    members: &[SectionNo],
-    capacity: u32,
-    round: &mut Round,
-) {
+fn fit(shards: &Shards<'_>, ledger: &Ledger, event: EventId, members: &[SectionNo], capacity: u32, round: &mut Round) {
     let keys = members.iter().map(|&section| SectionKey { event, section });
     let sections: Vec<_> = keys.filter_map(|key| ledger.seats.section(key)).collect();
     let (mut counts, mut listed) = (Counts::default(), Vec::new());
@@ -62,11 +55,7 @@ fn fit(
                 shards.evict(order, Vec::new(), round);
             }
             // Its commit does not ask for listed tickets.
-            Some(order)
-                if order.accepts_payment_results()
-                    && !order.is_local()
-                    && !order.has_listed_seats() =>
-            {
+            Some(order) if order.accepts_payment_results() && !order.is_local() && !order.has_listed_seats() => {
                 promised += count;
             }
             _ => {}
@@ -82,8 +71,6 @@ fn fit(
         && let Some(fullest) = sections.iter().max_by_key(|it| it.counts().sold)
     {
         let (section, tickets) = (fullest.key(), counts.sold - capacity);
-        round
-            .findings
-            .push(Finding::Overbooked { section, tickets });
+        round.findings.push(Finding::Overbooked { section, tickets });
     }
 }

@@ -99,8 +99,7 @@ impl Ledger {
             .minute_of_sale(order)
             .unwrap_or_else(|| minute_of(order.opened_at()));
         let event = order.event;
-        let admissions =
-            sold_by(order).filter(|&(section, _)| !self.is_extra(SectionKey { event, section }));
+        let admissions = sold_by(order).filter(|&(section, _)| !self.is_extra(SectionKey { event, section }));
         let tickets = admissions.map(|(_, sold)| sold.tickets).sum();
         Some((minute, Earned { tickets, income }))
     }
@@ -113,18 +112,12 @@ impl Ledger {
         let payment = self.payments.get(order.payment_key());
         let payment = payment.filter(|payment| payment.state == AttemptState::Captured);
         // Free tickets have no payment.
-        Some(minute_of(
-            payment.map_or(order.opened_at(), |payment| payment.since),
-        ))
+        Some(minute_of(payment.map_or(order.opened_at(), |payment| payment.since)))
     }
 
     /// The orders of an event whose ticket email has not been sent yet, and that were paid before the time `before`. Times are compared in
     /// whole minutes.
-    pub fn tickets_not_mailed(
-        &self,
-        event: EventId,
-        before: Timestamp,
-    ) -> impl Iterator<Item = OrderId> + '_ {
+    pub fn tickets_not_mailed(&self, event: EventId, before: Timestamp) -> impl Iterator<Item = OrderId> + '_ {
         let due = self.mails_due_of(event).take(MAILS_SCANNED_MAX);
         let tickets = due.filter(|(_, reason)| *reason == MailReason::Tickets);
         tickets.filter_map(move |(order, _)| {
@@ -135,20 +128,13 @@ impl Ledger {
 
     /// The orders of an event that still wait for the payment provider's final answer to a request made before the time `before`. Oldest
     /// first.
-    pub fn orders_stuck_in_payment(
-        &self,
-        event: EventId,
-        before: Timestamp,
-    ) -> impl Iterator<Item = OrderId> + '_ {
+    pub fn orders_stuck_in_payment(&self, event: EventId, before: Timestamp) -> impl Iterator<Item = OrderId> + '_ {
         let stuck = self.all_orders_stuck_in_payment(before);
         stuck.filter(move |(of, _)| *of == event).map(|(_, id)| id)
     }
 
     /// [`Self::orders_stuck_in_payment`] of all events.
-    pub fn all_orders_stuck_in_payment(
-        &self,
-        before: Timestamp,
-    ) -> impl Iterator<Item = (EventId, OrderId)> + '_ {
+    pub fn all_orders_stuck_in_payment(&self, before: Timestamp) -> impl Iterator<Item = (EventId, OrderId)> + '_ {
         let stuck = self.payments.pending_before(before);
         stuck.filter_map(|key| Some((self.orders.get(&key.order)?.event, key.order)))
     }
@@ -159,9 +145,7 @@ impl Ledger {
         for order in self.orders() {
             let income = self.postings(order).iter().map(Posting::income).sum();
             if let Some((minute, earned)) = self.earned_by(order, income) {
-                change(&mut counted, order.event, |takings| {
-                    add(takings, order, minute, earned)
-                });
+                change(&mut counted, order.event, |takings| add(takings, order, minute, earned));
             }
         }
         counted == self.takings

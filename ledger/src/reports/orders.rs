@@ -17,12 +17,7 @@ impl Ledger {
 
     /// Calls `visit` for one batch of an event's orders ([`Ledger::orders_of`]). `cursor` is 0 for the first batch. Returns the cursor of
     /// the next batch, or `None` after the last batch. Batches allow the caller to let the ledger apply commands during a long scan.
-    pub fn visit_orders_of(
-        &self,
-        event: EventId,
-        cursor: u32,
-        mut visit: impl FnMut(&Order),
-    ) -> Option<u32> {
+    pub fn visit_orders_of(&self, event: EventId, cursor: u32, mut visit: impl FnMut(&Order)) -> Option<u32> {
         let mut orders = self.orders.of_event(event, cursor);
         let part = orders.by_ref().take(PART_RECORDS);
         part.for_each(|(_, order)| visit(order));
@@ -39,20 +34,11 @@ impl Ledger {
     /// a limited number of the same orders.
     pub fn orders_to_end(
         &self,
-    ) -> impl Iterator<
-        Item = (
-            EventId,
-            impl Iterator<Item = (OrderId, BuyerId, OrderPhase)>,
-        ),
-    > {
+    ) -> impl Iterator<Item = (EventId, impl Iterator<Item = (OrderId, BuyerId, OrderPhase)>)> {
         self.orders.of_cancelled_events().map(|(event, orders)| {
             let orders = orders.map(|order| (order.id, order.buyer, order.phase()));
-            let can_end = orders.filter(|(_, _, phase)| {
-                matches!(
-                    phase,
-                    OrderPhase::Opening | OrderPhase::Held | OrderPhase::Paid
-                )
-            });
+            let can_end = orders
+                .filter(|(_, _, phase)| matches!(phase, OrderPhase::Opening | OrderPhase::Held | OrderPhase::Paid));
             (event, can_end)
         })
     }

@@ -73,11 +73,7 @@ impl SourceVisits {
 
     fn has_room_in(&self, totals: &[Self]) -> bool {
         let alike = totals.iter().filter(|it| it.rank() == self.rank());
-        let rows_max = if self.is_link {
-            LINK_SOURCES_MAX
-        } else {
-            SOURCES_MAX
-        };
+        let rows_max = if self.is_link { LINK_SOURCES_MAX } else { SOURCES_MAX };
         alike.filter(|it| it.name != OTHER_SOURCE).count() < rows_max
     }
 }

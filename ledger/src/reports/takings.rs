@@ -55,19 +55,13 @@ impl Takings {
 
     /// The event's sales from the given time on, grouped by the minute of their payment, oldest first. A minute and section can have
     /// an entry for each sale phase.
-    pub fn sold_from(
-        &self,
-        from: Timestamp,
-    ) -> impl Iterator<Item = (Timestamp, SectionNo, Sold)> + '_ {
+    pub fn sold_from(&self, from: Timestamp) -> impl Iterator<Item = (Timestamp, SectionNo, Sold)> + '_ {
         let sold = self.sold_in_phases_from(from);
         sold.map(|(at, section, _, sold)| (at, section, sold))
     }
 
     /// Like [`Self::sold_from`], with the number of the sale phase as in [`Origin`].
-    pub fn sold_in_phases_from(
-        &self,
-        from: Timestamp,
-    ) -> impl Iterator<Item = (Timestamp, SectionNo, u8, Sold)> + '_ {
+    pub fn sold_in_phases_from(&self, from: Timestamp) -> impl Iterator<Item = (Timestamp, SectionNo, u8, Sold)> + '_ {
         let sold = self.sold.range((minute_of(from), SectionNo(0), 0)..);
         sold.map(|(&(minute, section, phase), sold)| {
             let at = Timestamp(u64::from(minute) * MINUTE_MS);
@@ -83,10 +77,7 @@ impl Takings {
 
     /// Tickets and income from the quarter of an hour of `from` on, oldest first. Each entry has the beginning of a quarter of an hour,
     /// and the number of the sale phase as in [`Origin`].
-    pub fn earned_from(
-        &self,
-        from: Timestamp,
-    ) -> impl Iterator<Item = (Timestamp, u8, Earned)> + '_ {
+    pub fn earned_from(&self, from: Timestamp) -> impl Iterator<Item = (Timestamp, u8, Earned)> + '_ {
         let earned = self.earned.range((minute_of(from) / QUARTER_MINUTES, 0)..);
         earned.map(|(&(quarter, phase), earned)| {
             let minute = u64::from(quarter) * u64::from(QUARTER_MINUTES);

@@ -144,11 +144,7 @@ impl BlockSearch {
                 None => usize::MAX,
             };
             if let Some((distance, seats)) = self.in_section(section, to_beat) {
-                let found = Found {
-                    at,
-                    seats,
-                    distance,
-                };
+                let found = Found { at, seats, distance };
                 best = Some((rank, found));
             }
         }
@@ -250,12 +246,7 @@ impl<'a> RowSearch<'a> {
 }
 
 /// The free seats of a row that a search may take.
-pub(super) fn eligible<'a>(
-    free: &'a FreeRows,
-    accessible: Option<Row<'a>>,
-    row: usize,
-    filter: SeatFilter,
-) -> Row<'a> {
+pub(super) fn eligible<'a>(free: &'a FreeRows, accessible: Option<Row<'a>>, row: usize, filter: SeatFilter) -> Row<'a> {
     match (filter, accessible) {
         (SeatFilter::Ordinary, Some(accessible)) => free.row(row).without(accessible),
         _ => free.row(row),
@@ -291,10 +282,7 @@ mod tests {
         let marks: Vec<char> = rows.concat().chars().collect();
         let all = |wanted: &str| -> Vec<SeatNo> {
             let at = |at: &usize| wanted.contains(marks[*at]);
-            (0..marks.len())
-                .filter(at)
-                .map(|at| SeatNo(at as u16))
-                .collect()
+            (0..marks.len()).filter(at).map(|at| SeatNo(at as u16)).collect()
         };
         let layout = Layout::Seated(Grid {
             rows: rows.len() as u16,
@@ -325,15 +313,9 @@ mod tests {
 
     #[test]
     fn the_block_nearest_to_the_middle_of_the_front_row_wins() {
-        assert_eq!(
-            seats(&section(".......... .........."), 4, false),
-            [3, 4, 5, 6]
-        );
+        assert_eq!(seats(&section(".......... .........."), 4, false), [3, 4, 5, 6]);
         // The corner of the front row is further away than the middle of the second row.
-        assert_eq!(
-            seats(&section("..xxxxxxxxxxxx .............."), 2, false),
-            [20, 21]
-        );
+        assert_eq!(seats(&section("..xxxxxxxxxxxx .............."), 2, false), [20, 21]);
         // Two seats in a row of seven: of two equally near blocks, the left one.
         assert_eq!(seats(&section("......."), 2, false), [2, 3]);
     }
@@ -350,15 +332,9 @@ mod tests {
     #[test]
     fn sections_with_the_same_price_are_compared_and_cheaper_ones_wait() {
         let chosen = |sections: &[&Section], are_compared| {
-            let candidates = sections
-                .iter()
-                .map(|section| (section.price().0 as u32, *section));
-            let numbered = candidates
-                .enumerate()
-                .map(|(at, (_, section))| (at as u32, section));
-            best(numbered, 2, false, are_compared)
-                .expect("there are seats")
-                .at
+            let candidates = sections.iter().map(|section| (section.price().0 as u32, *section));
+            let numbered = candidates.enumerate().map(|(at, (_, section))| (at as u32, section));
+            best(numbered, 2, false, are_compared).expect("there are seats").at
         };
         let corner = section("xxxxxx xxxx..");
         let front = section("......");
@@ -386,12 +362,7 @@ mod tests {
         // Orphans are avoided across sections as well, because both sections were requested.
         let (first, second) = (section("..."), section("...."));
         let both = [(0, &first), (1, &second)];
-        assert_eq!(
-            best(both.into_iter(), 2, false, true)
-                .expect("there are seats")
-                .at,
-            1
-        );
+        assert_eq!(best(both.into_iter(), 2, false, true).expect("there are seats").at, 1);
     }
 
     #[test]
@@ -406,9 +377,7 @@ mod tests {
         );
         let reversed = [(9, &whole), (8, &split), (7, &full)];
         assert_eq!(
-            best(reversed.into_iter(), 1, false, false)
-                .expect("there are seats")
-                .at,
+            best(reversed.into_iter(), 1, false, false).expect("there are seats").at,
             9
         );
     }
@@ -432,20 +401,10 @@ mod tests {
     fn without_a_block_adjacent_rows_come_first_then_a_row_with_a_gap_then_any_near_seats() {
         assert_eq!(seats(&section("xx..x xx..x x.x.x"), 4, false), [2, 3, 7, 8]);
         assert_eq!(seats(&section("xx..x x...x"), 5, false), [2, 3, 6, 7, 8]);
+        assert_eq!(seats(&section("..x..xxxx xxxxxxxxx"), 4, false), [0, 1, 3, 4]);
+        assert_eq!(seats(&section(".xxxxxxx. xxxxxxxx. x.xxxxxxx"), 3, false), [0, 8, 17]);
         assert_eq!(
-            seats(&section("..x..xxxx xxxxxxxxx"), 4, false),
-            [0, 1, 3, 4]
-        );
-        assert_eq!(
-            seats(&section(".xxxxxxx. xxxxxxxx. x.xxxxxxx"), 3, false),
-            [0, 8, 17]
-        );
-        assert_eq!(
-            seats(
-                &section(".xxxxxx.xxxx. xxxxxxxxxxxxx xxxxxxxxxxxx."),
-                2,
-                false
-            ),
+            seats(&section(".xxxxxx.xxxx. xxxxxxxxxxxxx xxxxxxxxxxxx."), 2, false),
             [12, 38]
         );
     }
@@ -464,9 +423,7 @@ mod tests {
     fn it_agrees_with_trying_every_block_and_never_refuses_while_seats_are_left() {
         let mut random = 11u64;
         let mut next = move |below: usize| {
-            random = random
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1);
+            random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
             (random >> 33) as usize % below
         };
         for _ in 0..3_000 {
@@ -479,23 +436,12 @@ mod tests {
                 (true, false) => 'x',
                 (true, true) => 'A',
             };
-            let lines: Vec<String> = (0..rows)
-                .map(|_| (0..width).map(&mut mark).collect())
-                .collect();
+            let lines: Vec<String> = (0..rows).map(|_| (0..width).map(&mut mark).collect()).collect();
             let section = section(&lines.join(" "));
-            let searches = [
-                (false, 2),
-                (false, SEATS_PER_LEG_MAX),
-                (true, SEATS_PER_LEG_MAX),
-            ];
+            let searches = [(false, 2), (false, SEATS_PER_LEG_MAX), (true, SEATS_PER_LEG_MAX)];
             for (accessible, most) in searches {
                 let count = 1 + next(most);
-                let answer = best(
-                    std::iter::once((0, &section)),
-                    count as u8,
-                    accessible,
-                    true,
-                );
+                let answer = best(std::iter::once((0, &section)), count as u8, accessible, true);
                 let free: usize = lines.concat().matches(['.', 'a']).count();
                 let serves = free >= count && (!accessible || lines.concat().contains('a'));
                 let Ok(Found {
@@ -508,8 +454,7 @@ mod tests {
                 };
                 assert!(serves);
                 assert_eq!(section.check_seats(&chosen), Ok(()));
-                let chosen: Vec<usize> =
-                    chosen.as_slice().iter().map(|s| usize::from(s.0)).collect();
+                let chosen: Vec<usize> = chosen.as_slice().iter().map(|s| usize::from(s.0)).collect();
                 assert_eq!(chosen.len(), count);
                 let marks: Vec<char> = lines.concat().chars().collect();
                 assert!(!accessible || chosen.iter().any(|seat| marks[*seat] == 'a'));
@@ -547,8 +492,6 @@ mod tests {
                 all.push((orphan, (row * 4).pow(2) + across.pow(2), row, start));
             }
         }
-        all.into_iter()
-            .min()
-            .map(|(_, _, row, start)| row * width + start)
+        all.into_iter().min().map(|(_, _, row, start)| row * width + start)
     }
 }

@@ -63,9 +63,7 @@ mod tests {
     fn each_seat_has_the_place_that_counting_gives_it() {
         let mut random = 5u64;
         let mut next = move |below: u64| {
-            random = random
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1);
+            random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
             (random >> 33) % below
         };
         for _ in 0..200 {

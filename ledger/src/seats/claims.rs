@@ -94,11 +94,7 @@ impl SeatTable {
     /// Gives new legs the claims on resale listings that [`Self::take_claims`] has removed from earlier legs. A claim is a hold's right to
     /// a standing place that is listed for resale. Each leg gets only claims for its own section, and at most one for each place that it
     /// holds. Claims that are left over are dropped.
-    pub(crate) fn give_claims(
-        &mut self,
-        mut claims: TakenClaims,
-        legs: impl IntoIterator<Item = LegKey>,
-    ) {
+    pub(crate) fn give_claims(&mut self, mut claims: TakenClaims, legs: impl IntoIterator<Item = LegKey>) {
         if claims.is_empty() {
             return;
         }

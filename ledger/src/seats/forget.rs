@@ -8,19 +8,10 @@ use crate::slab::Keyed;
 
 impl SeatTable {
     /// Removes the legs and tickets of an event without freeing their seats. The caller must then call [`SeatTable::remove_event`].
-    pub(crate) fn forget_sales(
-        &mut self,
-        event: EventId,
-        table: &mut TicketTable,
-        due: &mut DueIndex,
-    ) {
+    pub(crate) fn forget_sales(&mut self, event: EventId, table: &mut TicketTable, due: &mut DueIndex) {
         let tickets = Tickets { table, seats: self }.sorted_of(event);
         for ticket in tickets {
-            table.forget(
-                &ticket,
-                self.legs.find(ticket.leg_key()).map(|no| no.0),
-                due,
-            );
+            table.forget(&ticket, self.legs.find(ticket.leg_key()).map(|no| no.0), due);
         }
         for no in self.leg_numbers(event).collect::<Vec<LegNo>>() {
             let record = self.legs.remove(no, &self.sections);

@@ -58,10 +58,7 @@ impl SeatTable {
         if let Some(no) = self.legs.find(hold.leg) {
             return self.hold_again(no, request, now);
         }
-        let event_at = *self
-            .event_index
-            .get(&hold.event)
-            .ok_or(Rejection::EventUnknown)?;
+        let event_at = *self.event_index.get(&hold.event).ok_or(Rejection::EventUnknown)?;
         check_want(&hold.want)?;
         if now >= hold.until {
             return Err(Rejection::HoldExpired);
@@ -94,14 +91,7 @@ impl SeatTable {
         };
         let no = self.legs.insert(record.clone(), &self.sections);
         self.claim(&record, claim);
-        self.transition(
-            &record,
-            no,
-            SeatStatus::Available,
-            SeatStatus::Held,
-            now,
-            due,
-        );
+        self.transition(&record, no, SeatStatus::Available, SeatStatus::Held, now, due);
         if home_is_elsewhere {
             due.set(hold.until, Due::Leg(hold.leg));
         }
@@ -127,11 +117,7 @@ impl SeatTable {
             LegState::Releasing => Err(Rejection::LegEnded),
             // A hold for another home shard may be pinned after its deadline here, as long as it was not
             // ended: the home shard decides about the order, and it requested the pin.
-            LegState::Held
-                if now >= record.until
-                    && !record.home_is_elsewhere
-                    && !planted!(ExpiredHoldPaid) =>
-            {
+            LegState::Held if now >= record.until && !record.home_is_elsewhere && !planted!(ExpiredHoldPaid) => {
                 Err(Rejection::HoldExpired)
             }
             LegState::Held => {
@@ -237,9 +223,7 @@ impl SeatTable {
 
     /// Records a leg that has no seats as ended, so that a late hold request from its home shard is refused.
     pub fn refuse_future_holds(&mut self, leg: LegKey, now: Timestamp) {
-        let latest = now
-            .plus_ms(self.hold_ms_longest)
-            .plus_ms(ENDED_LEG_MARGIN_MS);
+        let latest = now.plus_ms(self.hold_ms_longest).plus_ms(ENDED_LEG_MARGIN_MS);
         self.ended.insert(leg, latest, now);
     }
 
@@ -276,10 +260,7 @@ impl SeatTable {
     /// Checks that the leg indexes `legs` of `order` are unused: no such leg has seats, and none is recorded as ended. The check can fail
     /// if a new order reuses the id of an old order that the shard has already deleted.
     pub(crate) fn check_unused(&self, order: OrderId, legs: Range<usize>) -> Result<(), Rejection> {
-        let mut keys = legs.map(|leg| LegKey {
-            order,
-            leg: leg as u8,
-        });
+        let mut keys = legs.map(|leg| LegKey { order, leg: leg as u8 });
         if keys.any(|key| self.legs.find(key).is_some() || self.ended.contains(key)) {
             Err(Rejection::LegEnded)
         } else {
@@ -304,16 +285,9 @@ impl SeatTable {
     }
 
     /// Chooses the seats for a request, and returns them with the index of their section.
-    pub(super) fn choose(
-        &self,
-        event: &EventSeats,
-        want: &Want,
-        version: u16,
-    ) -> Result<(u32, LegSeats), Rejection> {
+    pub(super) fn choose(&self, event: &EventSeats, want: &Want, version: u16) -> Result<(u32, LegSeats), Rejection> {
         let find = |section: SectionNo| {
-            let at = event
-                .section(section)
-                .ok_or(Rejection::SectionUnknown { section })?;
+            let at = event.section(section).ok_or(Rejection::SectionUnknown { section })?;
             Ok((at, &self.sections[at as usize]))
         };
         match want {
@@ -322,17 +296,11 @@ impl SeatTable {
                 section.check_seats(seats)?;
                 Ok((at, LegSeats::Numbered(*seats)))
             }
-            Want::Standing {
-                section: number,
-                count,
-            } => {
+            Want::Standing { section: number, count } => {
                 let (at, section) = find(*number)?;
                 if section.seated().is_some() {
                     let seat = SeatNo::default();
-                    return Err(Rejection::SeatUnknown {
-                        section: *number,
-                        seat,
-                    });
+                    return Err(Rejection::SeatUnknown { section: *number, seat });
                 }
                 let left = section.counts().available;
                 if left < u32::from(*count) {
@@ -345,9 +313,7 @@ impl SeatTable {
                 count,
                 accessible,
             } => {
-                sections
-                    .iter()
-                    .try_for_each(|section| find(*section).map(|_| ()))?;
+                sections.iter().try_for_each(|section| find(*section).map(|_| ()))?;
                 let candidates = sections.iter().filter_map(|section| find(*section).ok());
                 let are_compared = version >= version::SECTIONS_COMPARED;
                 let found = if planted!(NodeChanceInBest) {
@@ -397,10 +363,7 @@ impl SeatTable {
 
     /// Changes the status of a leg's `seats` from `from` to `to`, and returns the key of their section. Also schedules a report of the
     /// number of remaining tickets to the event's waiting room.
-    #[expect(
-        clippy::too_many_arguments,
-        reason = "two statuses, and what they are about"
-    )]
+    #[expect(clippy::too_many_arguments, reason = "two statuses, and what they are about")]
     pub(super) fn change_status(
         &mut self,
         record: &LegRecord,
@@ -535,18 +498,12 @@ fn check_want(want: &Want) -> Result<(), Rejection> {
     let valid = match want {
         Want::Seats { seats, .. } => !seats.as_slice().is_empty(),
         Want::Standing { count, .. } => (1..=SEATS_PER_ORDER_MAX).contains(&u16::from(*count)),
-        Want::Best {
-            sections, count, ..
-        } => {
+        Want::Best { sections, count, .. } => {
             (1..=SEATS_PER_LEG_MAX).contains(&usize::from(*count))
                 && (1..=SECTIONS_PER_EVENT_MAX).contains(&sections.len())
         }
     };
-    if valid {
-        Ok(())
-    } else {
-        Err(Rejection::OrderInvalid)
-    }
+    if valid { Ok(()) } else { Err(Rejection::OrderInvalid) }
 }
 
 /// A 32-bit hash of a `HoldLeg` request, which tells a repetition from a different request for the same leg. The deadline is not hashed,

@@ -25,13 +25,7 @@ impl SeatTable {
     /// Frees held seats of `legs`, so that a replacing order can take them. `wants` is the request of the replacing order. Numbered seats
     /// are freed if `wants` names them. Standing places are freed up to the number that `wants` requests in the same section or capacity
     /// pool. Returns the data that `take_back` needs to undo the change.
-    pub fn lend(
-        &mut self,
-        legs: &[LegKey],
-        wants: &[LegWant],
-        now: Timestamp,
-        due: &mut DueIndex,
-    ) -> Vec<Lent> {
+    pub fn lend(&mut self, legs: &[LegKey], wants: &[LegWant], now: Timestamp, due: &mut DueIndex) -> Vec<Lent> {
         let mut all = Vec::new();
         for key in legs {
             let Some(no) = self.legs.find(*key) else {
@@ -55,11 +49,7 @@ impl SeatTable {
                     self.held_prices.remove(key);
                 }
             }
-            all.push(Lent {
-                leg,
-                seats,
-                held_price,
-            });
+            all.push(Lent { leg, seats, held_price });
         }
         all
     }
@@ -67,12 +57,7 @@ impl SeatTable {
     /// Undoes `lend`: the original legs hold their seats again. The caller must also drop the feed's changes that were recorded since
     /// `lend`.
     pub fn take_back(&mut self, lent: Vec<Lent>, now: Timestamp, due: &mut DueIndex) {
-        for Lent {
-            leg,
-            seats,
-            held_price,
-        } in lent
-        {
+        for Lent { leg, seats, held_price } in lent {
             let key = LegKey {
                 order: leg.order,
                 leg: leg.leg,
@@ -84,8 +69,7 @@ impl SeatTable {
                 }
                 None => self.legs.insert(leg.clone(), &self.sections),
             };
-            self.held_prices
-                .extend(held_price.map(|price| (key, price)));
+            self.held_prices.extend(held_price.map(|price| (key, price)));
             let (from, to) = (SeatStatus::Available, SeatStatus::Held);
             self.change_status(&leg, no, &seats, from, to, now, due);
         }

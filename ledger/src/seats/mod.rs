@@ -296,10 +296,7 @@ impl SeatTable {
 
     /// This shard's sections of an event, by number.
     pub fn sections(&self, event: EventId) -> impl Iterator<Item = &Section> + '_ {
-        let numbers = self
-            .event(event)
-            .into_iter()
-            .flat_map(|event| event.sections.iter());
+        let numbers = self.event(event).into_iter().flat_map(|event| event.sections.iter());
         numbers
             .filter(|at| **at != ELSEWHERE)
             .map(|at| &self.sections[*at as usize])
@@ -317,9 +314,7 @@ impl SeatTable {
     /// Number of an event's seats in this shard, by status. If sections share a capacity pool, the count of available seats can be too
     /// high; use [`EventPlan::places_left`] instead.
     pub fn counts(&self, event: EventId) -> Counts {
-        self.event(event)
-            .map(|event| event.counts)
-            .unwrap_or_default()
+        self.event(event).map(|event| event.counts).unwrap_or_default()
     }
 
     /// The leg with this key; `None` if it has no seats in this shard.
@@ -335,17 +330,12 @@ impl SeatTable {
 
     /// Returns all legs that have seats in this shard, sorted by their key. Each call sorts them again.
     pub fn legs(&self) -> Vec<Leg> {
-        self.legs
-            .sorted()
-            .into_iter()
-            .map(|record| self.view(record))
-            .collect()
+        self.legs.sorted().into_iter().map(|record| self.view(record)).collect()
     }
 
     /// The legs of an event, in no particular order.
     pub(crate) fn legs_of(&self, event: EventId) -> impl Iterator<Item = Leg> + '_ {
-        self.leg_numbers(event)
-            .map(|no| self.view(self.legs.get(no)))
+        self.leg_numbers(event).map(|no| self.view(self.legs.get(no)))
     }
 
     fn leg_numbers(&self, event: EventId) -> impl Iterator<Item = LegNo> + '_ {
@@ -359,11 +349,7 @@ impl SeatTable {
 
     /// The ids of the events that are installed in this shard, in ascending order. Each call sorts them again.
     pub fn event_ids(&self) -> Vec<EventId> {
-        self.event_index
-            .sorted()
-            .into_iter()
-            .map(|(event, _)| event)
-            .collect()
+        self.event_index.sorted().into_iter().map(|(event, _)| event).collect()
     }
 
     /// Heap memory in bytes.

@@ -22,12 +22,7 @@ impl SeatTable {
         self.check_pools(event, wants, given_back)
     }
 
-    fn check_moved_leg(
-        &self,
-        event: EventId,
-        want: &Want,
-        given_back: &[(LegKey, SeatMask)],
-    ) -> Result<(), Rejection> {
+    fn check_moved_leg(&self, event: EventId, want: &Want, given_back: &[(LegKey, SeatMask)]) -> Result<(), Rejection> {
         let (Want::Seats { section, .. } | Want::Standing { section, .. }) = want else {
             return Err(Rejection::OrderInvalid);
         };
@@ -40,10 +35,8 @@ impl SeatTable {
         match want {
             Want::Seats { seats, .. } => {
                 let is_free = |seat: &SeatNo| {
-                    matches!(
-                        found.state_of(*seat),
-                        Some(SeatStatus::Available | SeatStatus::Blocked)
-                    ) || self.is_given_back(key, *seat, given_back)
+                    matches!(found.state_of(*seat), Some(SeatStatus::Available | SeatStatus::Blocked))
+                        || self.is_given_back(key, *seat, given_back)
                 };
                 match seats.as_slice().iter().find(|seat| !is_free(seat)) {
                     Some(seat) => Err(Rejection::SeatNotAvailable {
@@ -60,9 +53,7 @@ impl SeatTable {
                 });
                 // Those that are on sale are free already.
                 let given_back = given_back.map(|(leg, seats)| {
-                    let on_sale = self
-                        .leg(*leg)
-                        .map_or(SeatMask::default(), |leg| leg.on_sale);
+                    let on_sale = self.leg(*leg).map_or(SeatMask::default(), |leg| leg.on_sale);
                     u32::from(seats.without(on_sale).count())
                 });
                 let left = found.own_places_left() + given_back.sum::<u32>();
@@ -75,12 +66,7 @@ impl SeatTable {
         }
     }
 
-    fn is_given_back(
-        &self,
-        section: SectionKey,
-        seat: SeatNo,
-        given_back: &[(LegKey, SeatMask)],
-    ) -> bool {
+    fn is_given_back(&self, section: SectionKey, seat: SeatNo, given_back: &[(LegKey, SeatMask)]) -> bool {
         let Some(leg) = self.leg_of_seat(section, seat) else {
             return false;
         };

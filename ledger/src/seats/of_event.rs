@@ -89,9 +89,7 @@ impl EventTickets {
                         section: leg.section,
                     },
                     seat: match &leg.seats {
-                        LegSeats::Numbered(seats) => {
-                            seats.as_slice().get(usize::from(ordinal)).copied()
-                        }
+                        LegSeats::Numbered(seats) => seats.as_slice().get(usize::from(ordinal)).copied(),
                         LegSeats::Standing(_) => None,
                     },
                     state: TicketState::Valid,
@@ -110,12 +108,7 @@ impl EventTickets {
             let later = self.later_scans.remove(&ticket.id).unwrap_or_default();
             ListedTicket {
                 revision: self.revisions.get(&ticket.id).copied().unwrap_or(0),
-                scans: first
-                    .filter(|_| is_valid)
-                    .copied()
-                    .into_iter()
-                    .chain(later)
-                    .collect(),
+                scans: first.filter(|_| is_valid).copied().into_iter().chain(later).collect(),
                 ticket: Ticket {
                     buyer: holder.unwrap_or(ticket.buyer),
                     ..ticket

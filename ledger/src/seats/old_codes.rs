@@ -73,8 +73,7 @@ impl OldCodes {
     /// `hold` is the hold generation of the ticket's leg, or `None` for a void ticket. A void ticket is treated as sold before the upgrade.
     /// That is safe, because doors refuse a void ticket whatever its code is.
     fn last_revision(&self, id: TicketId, hold: Option<HoldGeneration>) -> Option<u16> {
-        let was_sold =
-            |hold: HoldGeneration| hold <= self.generation && !self.unsold.contains(&hold);
+        let was_sold = |hold: HoldGeneration| hold <= self.generation && !self.unsold.contains(&hold);
         let is_old = !self.is_empty() && hold.is_none_or(was_sold);
         is_old.then(|| self.revisions.get(&id).copied().unwrap_or(0))
     }

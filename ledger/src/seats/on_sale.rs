@@ -55,9 +55,7 @@ impl OnSale {
     }
 
     pub(super) fn count(&self, section: SectionKey) -> u32 {
-        self.by_section
-            .get(&section)
-            .map_or(0, |all| all.len() as u32)
+        self.by_section.get(&section).map_or(0, |all| all.len() as u32)
     }
 
     pub(super) fn has_seat(&self, section: SectionKey, seat: SeatNo) -> bool {
@@ -76,8 +74,7 @@ impl OnSale {
     pub(super) fn insert(&mut self, section: SectionKey, ticket: TicketAt, seat: Option<SeatNo>) {
         let all = self.by_section.entry(section).or_default();
         all.insert(ticket, seat);
-        self.by_seat
-            .extend(seat.map(|seat| ((section, seat), ticket)));
+        self.by_seat.extend(seat.map(|seat| ((section, seat), ticket)));
     }
 
     pub(super) fn forget_section(&mut self, section: SectionKey) {
@@ -167,13 +164,7 @@ impl SeatTable {
     }
 
     /// Ends a ticket's resale listing, so that its seat counts as sold again. Returns `false` if another order has taken the seat.
-    pub(crate) fn take_off_sale(
-        &mut self,
-        ticket: &Ticket,
-        version: u16,
-        now: Timestamp,
-        due: &mut DueIndex,
-    ) -> bool {
+    pub(crate) fn take_off_sale(&mut self, ticket: &Ticket, version: u16, now: Timestamp, due: &mut DueIndex) -> bool {
         let Some((record, no)) = self.sold_leg(ticket).filter(|_| self.is_on_sale(ticket)) else {
             return true;
         };
@@ -200,8 +191,7 @@ impl SeatTable {
         for (from, to) in [(Available, Held), (Held, Pinned), (Pinned, Sold)] {
             self.change_status(&record, no, &seat, from, to, now, due);
         }
-        self.on_sale
-            .remove(ticket.section, record.key(), ticket.ordinal);
+        self.on_sale.remove(ticket.section, record.key(), ticket.ordinal);
         self.changes.push(Change::TicketOffSale {
             seat: seat_change(&record, seat, ticket.section),
             ordinal: ticket.ordinal,

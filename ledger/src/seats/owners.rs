@@ -55,9 +55,7 @@ impl Ownership {
     }
 
     fn people(self) -> impl Iterator<Item = BuyerId> {
-        self.holder
-            .into_iter()
-            .chain(self.offer.map(|offer| offer.to))
+        self.holder.into_iter().chain(self.offer.map(|offer| offer.to))
     }
 }
 
@@ -75,8 +73,7 @@ impl Owners {
         for person in before.into_iter().flat_map(Ownership::people) {
             self.by_person.remove(&(person, ticket));
         }
-        self.by_person
-            .extend(ownership.people().map(|person| (person, ticket)));
+        self.by_person.extend(ownership.people().map(|person| (person, ticket)));
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -89,12 +86,7 @@ impl Owners {
 }
 
 impl TicketTable {
-    pub(crate) fn set_ownership(
-        &mut self,
-        ticket: TicketId,
-        ownership: Ownership,
-        due: &mut DueIndex,
-    ) {
+    pub(crate) fn set_ownership(&mut self, ticket: TicketId, ownership: Ownership, due: &mut DueIndex) {
         if let Some(resale) = self.owners.get(ticket).resale {
             due.clear(resale.until, Due::Resale(ticket));
         }
@@ -109,12 +101,7 @@ impl TicketTable {
         self.owners.set(ticket, ownership);
     }
 
-    pub(crate) fn set_resale(
-        &mut self,
-        ticket: TicketId,
-        resale: Option<Resale>,
-        due: &mut DueIndex,
-    ) {
+    pub(crate) fn set_resale(&mut self, ticket: TicketId, resale: Option<Resale>, due: &mut DueIndex) {
         let own = self.owners.get(ticket);
         if own.resale != resale {
             self.set_ownership(ticket, Ownership { resale, ..own }, due);

@@ -61,26 +61,15 @@ impl Pools {
     /// Number of places that can still be taken in a section before one of its capacity pools is `percent` % full. `None` if the section
     /// belongs to no pool.
     pub(super) fn left_below(&self, section_at: u32, percent: u8) -> Option<u32> {
-        let left = |PoolState { capacity, left }| {
-            left.saturating_sub(capacity - share_of(capacity, percent))
-        };
-        self.of(section_at)
-            .iter()
-            .map(|it| left(self.all[*it]))
-            .min()
+        let left = |PoolState { capacity, left }| left.saturating_sub(capacity - share_of(capacity, percent));
+        self.of(section_at).iter().map(|it| left(self.all[*it])).min()
     }
 }
 
 impl SeatTable {
     /// Updates the capacity pools of a section after some of its seats or standing places have changed from the status `from` to `to`.
     /// `places` is how many have changed. Also updates how many places are available in the sections that share those pools.
-    pub(super) fn change_pools(
-        &mut self,
-        section_at: u32,
-        places: u32,
-        from: SeatStatus,
-        to: SeatStatus,
-    ) {
+    pub(super) fn change_pools(&mut self, section_at: u32, places: u32, from: SeatStatus, to: SeatStatus) {
         let event_at = self.sections[section_at as usize].event_at();
         let Pools { all, members } = &mut self.events[event_at].pools;
         for pool in members.get(&section_at).into_iter().flatten() {
@@ -154,10 +143,6 @@ impl SeatTable {
     pub(super) fn share_a_pool(&self, section_at: u32, other: SectionNo) -> bool {
         let event = &self.events[self.sections[section_at as usize].event_at()];
         let others = event.pools.of(event.section(other).unwrap_or(ELSEWHERE));
-        event
-            .pools
-            .of(section_at)
-            .iter()
-            .any(|it| others.contains(it))
+        event.pools.of(section_at).iter().any(|it| others.contains(it))
     }
 }

@@ -12,12 +12,7 @@ use crate::seat_list::SeatList;
 
 impl SeatTable {
     /// Checks that the seats could be held now.
-    pub(crate) fn check_available(
-        &self,
-        event: EventId,
-        want: &Want,
-        version: u16,
-    ) -> Result<(), Rejection> {
+    pub(crate) fn check_available(&self, event: EventId, want: &Want, version: u16) -> Result<(), Rejection> {
         let event = self.event(event).ok_or(Rejection::EventUnknown)?;
         self.choose(event, want, version).map(drop)
     }
@@ -34,8 +29,7 @@ impl SeatTable {
                 .leg(*key)
                 .filter(|it| it.section == section && it.state != LegState::Releasing);
             if let Some(leg) = leg {
-                let own =
-                    SeatMask::first(leg.seats.count()).without(leg.returned.with(leg.on_sale));
+                let own = SeatMask::first(leg.seats.count()).without(leg.returned.with(leg.on_sale));
                 let ordinals = own.ordinals().filter(|it| given.contains(*it));
                 supplied.extend(ordinals.map(|it| leg.seats.one(it)));
             }
@@ -70,10 +64,7 @@ impl SeatTable {
         version: u16,
     ) -> Result<HeldLeg, Rejection> {
         if let Some(want) = missing {
-            let part = HoldLeg {
-                want,
-                ..hold.clone()
-            };
+            let part = HoldLeg { want, ..hold.clone() };
             let held = self.hold_below(ceiling_percent, &part, now, due, true, version)?;
             if part == *hold {
                 return Ok(held);
@@ -104,8 +95,7 @@ impl SeatTable {
 
     /// Whether a leg already holds all seats that this shard has promised to it in a transaction.
     pub(crate) fn has_granted(&self, leg: LegKey, granted: &HeldLeg) -> bool {
-        self.leg(leg)
-            .is_some_and(|leg| leg.generation == granted.generation)
+        self.leg(leg).is_some_and(|leg| leg.generation == granted.generation)
     }
 
     /// Holds the seats that were promised to a leg in a transaction, under the hold generation that was reserved for it.

@@ -16,13 +16,7 @@ impl SeatTable {
     /// ([`EventRules::release_window_ms`](crate::events::EventRules::release_window_ms)).
     ///
     /// `entropy`: the random bytes of the log entry.
-    pub fn release_unsold(
-        &mut self,
-        leg: LegKey,
-        entropy: &[u8; 32],
-        now: Timestamp,
-        due: &mut DueIndex,
-    ) {
+    pub fn release_unsold(&mut self, leg: LegKey, entropy: &[u8; 32], now: Timestamp, due: &mut DueIndex) {
         let Some(no) = self.legs.find(leg) else {
             return;
         };

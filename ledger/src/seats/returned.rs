@@ -25,11 +25,7 @@ impl SeatMask {
 
     /// The first `count` seats.
     pub fn first(count: u16) -> Self {
-        Self(
-            u64::MAX
-                .checked_shr(64 - u32::from(count.min(64)))
-                .unwrap_or(0),
-        )
+        Self(u64::MAX.checked_shr(64 - u32::from(count.min(64))).unwrap_or(0))
     }
 
     pub fn count(self) -> u16 {
@@ -119,10 +115,7 @@ impl SeatTable {
     ) {
         let (from, to) = (SeatStatus::Sold, SeatStatus::Available);
         let all = record.seats.get();
-        for ordinal in seats
-            .ordinals()
-            .take_while(|ordinal| u16::from(*ordinal) < all.count())
-        {
+        for ordinal in seats.ordinals().take_while(|ordinal| u16::from(*ordinal) < all.count()) {
             let seat = all.one(ordinal);
             let key = self.change_status(record, no, &seat, from, to, now, due);
             let seat = seat_change(record, seat, key);

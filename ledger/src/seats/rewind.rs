@@ -15,12 +15,7 @@ impl SeatTable {
     /// stock reports, and the times until which ended legs are remembered.
     ///
     /// Holds of orders with another home shard keep their deadlines, because those deadlines were set by the other shard's clock.
-    pub(crate) fn rewind(
-        &mut self,
-        rewind: Rewind,
-        sealed: &BTreeSet<EventId>,
-        due: &mut DueIndex,
-    ) {
+    pub(crate) fn rewind(&mut self, rewind: Rewind, sealed: &BTreeSet<EventId>, due: &mut DueIndex) {
         let releasing = |leg: &LegRecord| (leg.state == LegState::Releasing).then(|| leg.key());
         for leg in self.legs.find_some(releasing) {
             let Some(no) = self.legs.find(leg) else {
@@ -31,11 +26,7 @@ impl SeatTable {
             record.until = rewind.keep_remaining(record.until);
             due.set(record.until, Due::Leg(leg));
         }
-        for event in self
-            .event_ids()
-            .into_iter()
-            .filter(|it| !sealed.contains(it))
-        {
+        for event in self.event_ids().into_iter().filter(|it| !sealed.contains(it)) {
             let at = self.event_index.get(&event);
             let Some(seats) = at.and_then(|at| self.events.get_mut(*at as usize)) else {
                 continue;

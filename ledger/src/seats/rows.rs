@@ -74,9 +74,7 @@ impl FreeRows {
     /// Marks seats as free or as taken. Pass the seats grouped by row, so that each row's cached distances are recomputed only once.
     pub(super) fn set(&mut self, seats: impl IntoIterator<Item = SeatNo>, free: bool) {
         let width = self.seats_per_row as u16;
-        let mut places = seats
-            .into_iter()
-            .map(|seat| (seat.0 / width, seat.0 % width));
+        let mut places = seats.into_iter().map(|seat| (seat.0 / width, seat.0 % width));
         let mut next = places.next();
         while let Some((row, column)) = next {
             next = places.next();
@@ -108,8 +106,7 @@ impl FreeRows {
     }
 
     pub(super) fn heap_bytes(&self) -> usize {
-        self.words.capacity() * 8
-            + (self.counts.capacity() + self.asides.capacity() * KNOWN_BLOCKS) * 2
+        self.words.capacity() * 8 + (self.counts.capacity() + self.asides.capacity() * KNOWN_BLOCKS) * 2
     }
 }
 
@@ -228,11 +225,7 @@ impl<'a> Row<'a> {
 /// Finds the set bit that is nearest to the position `twice / 2` in a bitmap of 64-bit words. If two bits are equally near, the lower bit
 /// is chosen. The position is passed doubled, because the middle of a row may lie between two seats.
 #[inline]
-pub(super) fn nearest_bit(
-    words: usize,
-    twice: usize,
-    word: impl Fn(usize) -> u64,
-) -> Option<usize> {
+pub(super) fn nearest_bit(words: usize, twice: usize, word: impl Fn(usize) -> u64) -> Option<usize> {
     let below_from = twice / 2;
     // Both searches begin with this word, and most rows have no other.
     let (middle, in_middle) = (below_from / 64, word(below_from / 64));
@@ -240,11 +233,7 @@ pub(super) fn nearest_bit(
     let below = find_down(words, below_from, &word);
     let above = find_up(words, below_from + 1, &word);
     match (below, above) {
-        (Some(low), Some(high)) => Some(if twice - 2 * low <= 2 * high - twice {
-            low
-        } else {
-            high
-        }),
+        (Some(low), Some(high)) => Some(if twice - 2 * low <= 2 * high - twice { low } else { high }),
         (low, high) => low.or(high),
     }
 }
@@ -286,9 +275,7 @@ mod tests {
     fn the_bitmap_agrees_with_a_plain_list_of_seats() {
         let mut random = 3u64;
         let mut next = move || {
-            random = random
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1);
+            random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
             (random >> 33) as usize
         };
         for _ in 0..400 {
@@ -316,12 +303,9 @@ mod tests {
             }
             for size in 1..=KNOWN_BLOCKS as isize {
                 let is_block = |s: &isize| (0..size).all(|j| at(s + j));
-                let orphans =
-                    |s: isize| at(s - 1) && !at(s - 2) || at(s + size) && !at(s + size + 1);
+                let orphans = |s: isize| at(s - 1) && !at(s - 2) || at(s + size) && !at(s + size + 1);
                 let blocks = (0..width as isize).filter(|s| is_block(s) && !orphans(*s));
-                let nearest = blocks
-                    .map(|s| (2 * s + size).abs_diff(width as isize))
-                    .min();
+                let nearest = blocks.map(|s| (2 * s + size).abs_diff(width as isize)).min();
                 let expected = nearest.unwrap_or(u16::MAX.into());
                 assert_eq!(rows.least_aside(0, size as usize), expected);
             }
@@ -330,9 +314,7 @@ mod tests {
             assert_eq!(rebuilt, rows);
             let twice = next() % (2 * width + 3);
             let nearest = nearest_bit(row.len(), twice, |i| row.word(i as isize));
-            let expected = (0..width)
-                .filter(|c| free[*c])
-                .min_by_key(|c| (2 * c).abs_diff(twice));
+            let expected = (0..width).filter(|c| free[*c]).min_by_key(|c| (2 * c).abs_diff(twice));
             assert_eq!(nearest, expected);
         }
     }

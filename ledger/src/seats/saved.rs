@@ -71,16 +71,11 @@ impl SeatTable {
         if leg.returned.with(leg.on_sale).count() > leg.seats.count() {
             return Err(Rejection::Malformed);
         }
-        let event_at = *self
-            .event_index
-            .get(&leg.event)
-            .ok_or(Rejection::EventUnknown)?;
+        let event_at = *self.event_index.get(&leg.event).ok_or(Rejection::EventUnknown)?;
         let event = &mut self.events[event_at as usize];
         let section_at = event
             .section(leg.section)
-            .ok_or(Rejection::SectionUnknown {
-                section: leg.section,
-            })?;
+            .ok_or(Rejection::SectionUnknown { section: leg.section })?;
         let section = &mut self.sections[section_at as usize];
         let seats = leg.left();
         let before = section.counts();
@@ -88,8 +83,7 @@ impl SeatTable {
         event.counts.replace(&before, &section.counts());
         match &seats {
             // All of them were returned.
-            LegSeats::Numbered(seats)
-                if seats.as_slice().is_empty() && section.seated().is_some() => {}
+            LegSeats::Numbered(seats) if seats.as_slice().is_empty() && section.seated().is_some() => {}
             LegSeats::Numbered(seats) => section.check_seats(seats)?,
             LegSeats::Standing(count) => {
                 let left = section.counts().available;
@@ -167,9 +161,7 @@ impl SeatTable {
 
     /// The ended legs in the order in which they will be forgotten.
     pub fn ended(&self) -> impl Iterator<Item = SavedEndedLeg> + '_ {
-        self.ended
-            .iter()
-            .map(|(until, leg)| SavedEndedLeg { leg, until })
+        self.ended.iter().map(|(until, leg)| SavedEndedLeg { leg, until })
     }
 
     pub fn restore_ended(&mut self, saved: SavedEndedLeg) {
@@ -292,10 +284,7 @@ fn digest_leg(leg: &Leg, digest: &mut Digest) {
     match &seats {
         LegSeats::Numbered(seats) => {
             digest.put_table("seats", seats.as_slice().len());
-            seats
-                .as_slice()
-                .iter()
-                .for_each(|seat| digest.put_u16(seat.0));
+            seats.as_slice().iter().for_each(|seat| digest.put_u16(seat.0));
         }
         LegSeats::Standing(count) => digest.put_table("standing", usize::from(*count)),
     }

@@ -23,11 +23,7 @@ const ANCHORS_MAX: usize = 512;
 const ROW_DISTANCE: usize = 2;
 
 pub(super) fn choose(seated: &Seated, count: usize, filter: SeatFilter) -> Option<SeatList> {
-    let party = Party {
-        seated,
-        count,
-        filter,
-    };
+    let party = Party { seated, count, filter };
     match filter {
         SeatFilter::Ordinary | SeatFilter::All => party
             .two_rows()
@@ -45,10 +41,7 @@ struct Party<'a> {
 }
 impl<'a> Party<'a> {
     fn accessible(&self, row: usize) -> Option<Row<'a>> {
-        self.seated
-            .accessible
-            .as_ref()
-            .map(|marked| marked.row(row))
+        self.seated.accessible.as_ref().map(|marked| marked.row(row))
     }
 
     fn row(&self, row: usize) -> Row<'a> {
@@ -135,11 +128,7 @@ impl<'a> Party<'a> {
         }
         let (_, row, mut columns) = narrowest?;
         columns[..self.count].sort_unstable();
-        seat_list(
-            columns[..self.count]
-                .iter()
-                .map(|column| self.number(row, *column)),
-        )
+        seat_list(columns[..self.count].iter().map(|column| self.number(row, *column)))
     }
 
     fn near_an_anchor(&self) -> Option<SeatList> {
@@ -168,13 +157,10 @@ impl<'a> Party<'a> {
     /// The columns of a row's free seats that can be the anchor: the seat around which a party is placed if it cannot sit together.
     fn anchors(&self, row: usize) -> impl Iterator<Item = usize> + use<'a> {
         let accessible = self.accessible(row);
-        let must_be_accessible = matches!(
-            self.filter,
-            SeatFilter::OneAccessible | SeatFilter::SomeAccessible
-        );
-        self.row(row).columns().filter(move |column| {
-            !must_be_accessible || accessible.is_some_and(|marked| marked.has(*column))
-        })
+        let must_be_accessible = matches!(self.filter, SeatFilter::OneAccessible | SeatFilter::SomeAccessible);
+        self.row(row)
+            .columns()
+            .filter(move |column| !must_be_accessible || accessible.is_some_and(|marked| marked.has(*column)))
     }
 
     /// Chooses seats for a party around one given seat (the anchor): the anchor itself and the `count - 1` available seats nearest to it.
@@ -228,26 +214,18 @@ impl<'a> Party<'a> {
     }
 
     /// Adds a row's free seats to `near` as candidates, from `column` outwards, until they are too far away to be among the nearest.
-    fn offer_row(
-        &self,
-        near: &mut NearestSeats,
-        columns: &[usize],
-        row: usize,
-        column: usize,
-        depth: usize,
-    ) {
+    fn offer_row(&self, near: &mut NearestSeats, columns: &[usize], row: usize, column: usize, depth: usize) {
         let middle = columns.partition_point(|other| *other < column);
         let mut left = columns[..middle].iter().rev().peekable();
         let mut right = columns[middle..].iter().peekable();
         loop {
             let from_left = left.peek().map(|other| column - **other);
             let from_right = right.peek().map(|other| **other - column);
-            let (side, distance): (&mut dyn Iterator<Item = &usize>, usize) =
-                match (from_left, from_right) {
-                    (Some(l), r) if r.is_none_or(|r| l <= r) => (&mut left, l),
-                    (_, Some(r)) => (&mut right, r),
-                    (_, None) => return,
-                };
+            let (side, distance): (&mut dyn Iterator<Item = &usize>, usize) = match (from_left, from_right) {
+                (Some(l), r) if r.is_none_or(|r| l <= r) => (&mut left, l),
+                (_, Some(r)) => (&mut right, r),
+                (_, None) => return,
+            };
             if near.is_complete_at(depth + distance) {
                 return;
             }
@@ -275,9 +253,7 @@ impl Companions {
 /// The 64-bit word `i` of a bitmap over a row's columns. The bit of column `c` is set if `count` adjacent available seats start at column
 /// `c + offset`.
 fn starts_at(row: Row<'_>, i: usize, count: usize, offset: usize) -> u64 {
-    (0..count).fold(u64::MAX, |starts, by| {
-        starts & row.shifted(i, (by + offset) as i32)
-    })
+    (0..count).fold(u64::MAX, |starts, by| starts & row.shifted(i, (by + offset) as i32))
 }
 
 /// The best candidates so far in a search for the seats nearest to a party's first seat (the anchor), nearest first.
@@ -311,16 +287,11 @@ impl NearestSeats {
     /// A lower bound of the sum of the party's distances from its first seat, given that all seats not yet examined are at least `distance`
     /// away.
     fn sum_at_least(&self, distance: usize) -> usize {
-        let seen = self.found[..self.count]
-            .iter()
-            .map(|(known, _)| (*known).min(distance));
+        let seen = self.found[..self.count].iter().map(|(known, _)| (*known).min(distance));
         seen.sum::<usize>() + (self.wanted - self.count) * distance
     }
 
     fn sum(&self) -> usize {
-        self.found[..self.count]
-            .iter()
-            .map(|(distance, _)| distance)
-            .sum()
+        self.found[..self.count].iter().map(|(distance, _)| distance).sum()
     }
 }

@@ -26,10 +26,7 @@ impl SeatStatus {
         use SeatStatus::*;
         matches!(
             (self, next),
-            (Available, Held)
-                | (Held, Pinned | Available)
-                | (Pinned, Held | Sold | Available)
-                | (Sold, Available)
+            (Available, Held) | (Held, Pinned | Available) | (Pinned, Held | Sold | Available) | (Sold, Available)
         )
     }
 }
@@ -116,11 +113,7 @@ mod tests {
             assert_eq!(seat.leg(), (to != Available).then_some(leg));
         }
         assert!(!Available.may_become(Sold) && !Held.may_become(Sold) && !Sold.may_become(Held));
-        assert!(
-            [Available, Held, Pinned, Sold]
-                .iter()
-                .all(|s| !Blocked.may_become(*s))
-        );
+        assert!([Available, Held, Pinned, Sold].iter().all(|s| !Blocked.may_become(*s)));
     }
 
     #[test]

@@ -231,11 +231,7 @@ impl Section {
             Layout::Standing { .. } => None,
         };
         let available = seated.as_ref().map_or(plan.layout.capacity(), |seated| {
-            seated
-                .seats
-                .iter()
-                .filter(|seat| **seat == Seat::AVAILABLE)
-                .count() as u32
+            seated.seats.iter().filter(|seat| **seat == Seat::AVAILABLE).count() as u32
         });
         let counts = Counts {
             available,
@@ -273,12 +269,10 @@ impl Section {
     }
 
     pub fn shape(&self) -> Shape {
-        self.seated
-            .as_ref()
-            .map_or(Shape::Standing, |seated| Shape::Seated {
-                rows: seated.free.rows() as u16,
-                seats_per_row: seated.free.seats_per_row() as u16,
-            })
+        self.seated.as_ref().map_or(Shape::Standing, |seated| Shape::Seated {
+            rows: seated.free.rows() as u16,
+            seats_per_row: seated.free.seats_per_row() as u16,
+        })
     }
 
     pub fn counts(&self) -> Counts {
@@ -329,32 +323,20 @@ impl Section {
             return Err(Rejection::OrderInvalid);
         }
         if let Some(seat) = wanted.iter().find(|seat| self.seat(**seat).is_none()) {
-            return Err(Rejection::SeatUnknown {
-                section,
-                seat: *seat,
-            });
+            return Err(Rejection::SeatUnknown { section, seat: *seat });
         }
         match wanted
             .iter()
             .find(|seat| self.seat(**seat) != Some(Seat::AVAILABLE))
             .filter(|_| !planted!(HoldTakesHeldSeat))
         {
-            Some(seat) => Err(Rejection::SeatNotAvailable {
-                section,
-                seat: *seat,
-            }),
+            Some(seat) => Err(Rejection::SeatNotAvailable { section, seat: *seat }),
             None => Ok(()),
         }
     }
 
     /// Moves seats from one status to another on behalf of `leg`.
-    pub(super) fn transition(
-        &mut self,
-        seats: &LegSeats,
-        leg: LegNo,
-        from: SeatStatus,
-        to: SeatStatus,
-    ) {
+    pub(super) fn transition(&mut self, seats: &LegSeats, leg: LegNo, from: SeatStatus, to: SeatStatus) {
         let to = match (from, to) {
             // The sale made them available already.
             (SeatStatus::Sold, _) if planted!(SoldSeatOnSale) => return,
@@ -365,8 +347,7 @@ impl Section {
             (LegSeats::Numbered(seats), Some(seated)) => {
                 for seat in seats.as_slice() {
                     let slot = seated.seat_mut(*seat);
-                    slot.expect("a leg has only seats that exist")
-                        .transition(from, to, leg);
+                    slot.expect("a leg has only seats that exist").transition(from, to, leg);
                 }
                 if from == SeatStatus::Available || to == SeatStatus::Available {
                     let seats = seats.as_slice().iter().copied();

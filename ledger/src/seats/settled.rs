@@ -45,10 +45,7 @@ impl SeatTable {
     /// Makes `seats` available to the command that is being applied, although they are not on sale. The command can then hold numbered
     /// seats that are blocked, or standing places in a full section.
     pub(crate) fn make_room(&mut self, key: SectionKey, seats: &LegSeats) {
-        let Some(at) = self
-            .event(key.event)
-            .and_then(|event| event.section(key.section))
-        else {
+        let Some(at) = self.event(key.event).and_then(|event| event.section(key.section)) else {
             return;
         };
         let section = &mut self.sections[at as usize];

@@ -82,10 +82,7 @@ impl SeatTable {
             return ShareLeft { unused, listed: 0 };
         }
         let untaken = counts.available_below(percent);
-        if self.has_none_on_sale()
-            || version < version::LISTINGS_COUNTED
-            || planted!(ListingFreesShare)
-        {
+        if self.has_none_on_sale() || version < version::LISTINGS_COUNTED || planted!(ListingFreesShare) {
             let unused = untaken;
             return ShareLeft { unused, listed: 0 };
         }

@@ -117,12 +117,7 @@ impl SeatTable {
     ///
     /// By default, the report has the sum of the seat counts of the event's sections. For a tour's sale phase or an event with areas, the
     /// caller calculates the figures and passes them in `derived`.
-    pub fn take_stock_report(
-        &mut self,
-        event: EventId,
-        derived: Option<Stock>,
-        now: Timestamp,
-    ) -> Option<Stock> {
+    pub fn take_stock_report(&mut self, event: EventId, derived: Option<Stock>, now: Timestamp) -> Option<Stock> {
         let event_at = self.event_index.get(&event).copied()?;
         let event = &mut self.events[event_at as usize];
         event.stock.due_at = None;
@@ -140,13 +135,7 @@ impl SeatTable {
 
     /// Adds one buyer to the waiting room's statistics of first orders. `choosing_ms` is the time from the buyer's admission by the waiting
     /// room to the buyer's first order, in milliseconds.
-    pub(crate) fn count_first_order(
-        &mut self,
-        event: EventId,
-        choosing_ms: u64,
-        now: Timestamp,
-        due: &mut DueIndex,
-    ) {
+    pub(crate) fn count_first_order(&mut self, event: EventId, choosing_ms: u64, now: Timestamp, due: &mut DueIndex) {
         if let Some(event_at) = self.event_index.get(&event) {
             let stock = &mut self.events[*event_at as usize].stock;
             let count = 1;
@@ -155,27 +144,15 @@ impl SeatTable {
         }
     }
 
-    pub(crate) fn schedule_stock_report(
-        &mut self,
-        event: EventId,
-        now: Timestamp,
-        due: &mut DueIndex,
-    ) {
+    pub(crate) fn schedule_stock_report(&mut self, event: EventId, now: Timestamp, due: &mut DueIndex) {
         if let Some(event_at) = self.event_index.get(&event) {
-            self.events[*event_at as usize]
-                .stock
-                .schedule(event, now, due);
+            self.events[*event_at as usize].stock.schedule(event, now, due);
         }
     }
 
     /// Schedules a report of the remaining seats to the waiting room even if no seat has changed. This is used when the last report may
     /// have been lost.
-    pub(crate) fn report_stock_again(
-        &mut self,
-        event: EventId,
-        now: Timestamp,
-        due: &mut DueIndex,
-    ) {
+    pub(crate) fn report_stock_again(&mut self, event: EventId, now: Timestamp, due: &mut DueIndex) {
         if let Some(event_at) = self.event_index.get(&event) {
             let stock = &mut self.events[*event_at as usize].stock;
             stock.reported.available = u32::MAX;

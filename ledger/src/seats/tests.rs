@@ -92,15 +92,13 @@ fn exact(order: u128, seats: &[u16], until: u64) -> HoldLeg {
 
 impl Fixture {
     fn hold(&mut self, hold: &HoldLeg, now: u64) -> Result<HeldLeg, Rejection> {
-        self.seats
-            .hold(hold, Timestamp(now), &mut self.due, true, NEWEST)
+        self.seats.hold(hold, Timestamp(now), &mut self.due, true, NEWEST)
     }
 
     /// Holds seats in a test, as if the order had this shard as its home. The seat table then sets no timer for the hold, because the
     /// order's own deadline would end it.
     fn hold_for_home(&mut self, hold: &HoldLeg, now: u64) -> Result<HeldLeg, Rejection> {
-        self.seats
-            .hold(hold, Timestamp(now), &mut self.due, false, NEWEST)
+        self.seats.hold(hold, Timestamp(now), &mut self.due, false, NEWEST)
     }
 
     fn status(&self, seat: u16) -> SeatStatus {
@@ -135,21 +133,12 @@ fn a_leg_is_held_pinned_sold_and_refunded_and_every_operation_may_be_repeated() 
 
     let (seats, due) = (&mut fixture.seats, &mut fixture.due);
     let late = HoldGeneration(held.generation.0 + 1);
-    assert_eq!(
-        seats.pin(key(1), late, Timestamp(30), due),
-        Err(Rejection::LegEnded)
-    );
+    assert_eq!(seats.pin(key(1), late, Timestamp(30), due), Err(Rejection::LegEnded));
     for _ in 0..2 {
-        assert_eq!(
-            seats.pin(key(1), held.generation, Timestamp(30), due),
-            Ok(())
-        );
+        assert_eq!(seats.pin(key(1), held.generation, Timestamp(30), due), Ok(()));
     }
     assert!(!due.contains(Timestamp(1_000), Due::Leg(key(1))));
-    assert!(
-        !seats.expire(key(1), Timestamp(5_000), due),
-        "no deadline ends a pin"
-    );
+    assert!(!seats.expire(key(1), Timestamp(5_000), due), "no deadline ends a pin");
 
     let issued = seats
         .sell(key(1), Timestamp(40), &mut fixture.tickets, due)
@@ -160,10 +149,7 @@ fn a_leg_is_held_pinned_sold_and_refunded_and_every_operation_may_be_repeated() 
     );
     assert_eq!(issued.len(), 2);
     let ticket = tickets(&fixture).get(issued[1]).expect("it was issued");
-    assert_eq!(
-        (ticket.seat, ticket.state),
-        (Some(SeatNo(1)), TicketState::Valid)
-    );
+    assert_eq!((ticket.seat, ticket.state), (Some(SeatNo(1)), TicketState::Valid));
     assert_eq!(ticket.id.shard(), HERE);
     assert_eq!(
         fixture.hold(&hold, 60),
@@ -185,9 +171,7 @@ fn a_leg_is_held_pinned_sold_and_refunded_and_every_operation_may_be_repeated() 
 #[test]
 fn a_hold_ends_at_its_deadline_and_not_earlier() {
     let mut fixture = fixture(vec![seated(2, 10)]);
-    let held = fixture
-        .hold(&exact(1, &[0], 1_000), 10)
-        .expect("the seat is free");
+    let held = fixture.hold(&exact(1, &[0], 1_000), 10).expect("the seat is free");
     let (seats, due) = (&mut fixture.seats, &mut fixture.due);
     assert!(!seats.expire(key(1), Timestamp(999), due));
     seats.extend(key(1), Timestamp(2_000), due);
@@ -203,11 +187,7 @@ fn a_hold_ends_at_its_deadline_and_not_earlier() {
         Ok(&held),
         "the home shard decides whether the hold has ended"
     );
-    assert!(
-        fixture
-            .seats
-            .expire(key(1), Timestamp(2_000), &mut fixture.due)
-    );
+    assert!(fixture.seats.expire(key(1), Timestamp(2_000), &mut fixture.due));
     assert_eq!(fixture.status(0), SeatStatus::Available);
     let again = fixture
         .hold(&exact(2, &[0], 9_000), 2_000)
@@ -231,9 +211,7 @@ fn a_hold_for_an_order_of_this_home_shard_is_over_at_its_deadline_even_before_a_
 #[test]
 fn a_refused_hold_changes_nothing_and_gives_the_reason() {
     let mut fixture = fixture(vec![seated(2, 10), Layout::Standing { capacity: 5 }]);
-    fixture
-        .hold(&exact(1, &[5, 6], 1_000), 10)
-        .expect("the seats are free");
+    fixture.hold(&exact(1, &[5, 6], 1_000), 10).expect("the seats are free");
     let before = fixture.digest();
     let refuse = |fixture: &mut Fixture, want: Want| {
         let hold = HoldLeg {
@@ -250,10 +228,7 @@ fn a_refused_hold_changes_nothing_and_gives_the_reason() {
     };
     assert_eq!(refuse(&mut fixture, seats(&[0, 6, 5])), taken(6));
     assert_eq!(refuse(&mut fixture, seats(&[0, 3])), taken(3));
-    assert_eq!(
-        refuse(&mut fixture, seats(&[0, 0])),
-        Rejection::OrderInvalid
-    );
+    assert_eq!(refuse(&mut fixture, seats(&[0, 0])), Rejection::OrderInvalid);
     assert_eq!(refuse(&mut fixture, seats(&[])), Rejection::OrderInvalid);
     let unknown = Rejection::SeatUnknown {
         section,
@@ -268,17 +243,12 @@ fn a_refused_hold_changes_nothing_and_gives_the_reason() {
         refuse(&mut fixture, standing(1, 6)),
         Rejection::NotEnoughSeats { left: 5 }
     );
-    assert_eq!(
-        refuse(&mut fixture, standing(1, 0)),
-        Rejection::OrderInvalid
-    );
+    assert_eq!(refuse(&mut fixture, standing(1, 0)), Rejection::OrderInvalid);
     assert!(matches!(
         refuse(&mut fixture, standing(0, 1)),
         Rejection::SeatUnknown { .. }
     ));
-    let nowhere = Rejection::SectionUnknown {
-        section: SectionNo(2),
-    };
+    let nowhere = Rejection::SectionUnknown { section: SectionNo(2) };
     assert_eq!(refuse(&mut fixture, standing(2, 1)), nowhere);
     let sections = vec![SectionNo(0), SectionNo(2)];
     let best = |count| Want::Best {
@@ -288,10 +258,7 @@ fn a_refused_hold_changes_nothing_and_gives_the_reason() {
     };
     assert_eq!(refuse(&mut fixture, best(1)), nowhere);
     assert_eq!(refuse(&mut fixture, best(17)), Rejection::OrderInvalid);
-    assert_eq!(
-        fixture.hold(&exact(2, &[0], 20), 20),
-        Err(Rejection::HoldExpired)
-    );
+    assert_eq!(fixture.hold(&exact(2, &[0], 20), 20), Err(Rejection::HoldExpired));
     let elsewhere = HoldLeg {
         event: EventId(2),
         ..exact(2, &[0], 1_000)
@@ -303,17 +270,10 @@ fn a_refused_hold_changes_nothing_and_gives_the_reason() {
 #[test]
 fn a_release_that_arrives_before_its_hold_blocks_the_hold_until_it_would_have_expired() {
     let mut fixture = fixture(vec![seated(2, 10)]);
-    fixture.seats.release(
-        key(1),
-        &[0; 32],
-        Timestamp(10),
-        &mut fixture.tickets,
-        &mut fixture.due,
-    );
-    assert_eq!(
-        fixture.hold(&exact(1, &[0], 600_010), 20),
-        Err(Rejection::LegEnded)
-    );
+    fixture
+        .seats
+        .release(key(1), &[0; 32], Timestamp(10), &mut fixture.tickets, &mut fixture.due);
+    assert_eq!(fixture.hold(&exact(1, &[0], 600_010), 20), Err(Rejection::LegEnded));
     let ended = fixture.seats.ended().next().expect("it is remembered");
     assert!(ended.until > Timestamp(600_010));
     // Later endings remove entries that are too old.
@@ -334,9 +294,7 @@ fn stock_is_reported_at_most_once_a_second_and_only_if_it_has_changed() {
         .hold(&exact(1, &[0, 1], 90_000), 5_000)
         .expect("the seats are free");
     assert_eq!(fixture.seats.stock_due(EVENT), Some(Timestamp(5_000)));
-    let report = fixture
-        .seats
-        .take_stock_report(EVENT, None, Timestamp(5_000));
+    let report = fixture.seats.take_stock_report(EVENT, None, Timestamp(5_000));
     assert_eq!(
         report,
         Some(Stock {
@@ -345,9 +303,7 @@ fn stock_is_reported_at_most_once_a_second_and_only_if_it_has_changed() {
             ..Stock::default()
         })
     );
-    fixture
-        .hold(&exact(2, &[2], 90_000), 5_100)
-        .expect("the seat is free");
+    fixture.hold(&exact(2, &[2], 90_000), 5_100).expect("the seat is free");
     assert_eq!(fixture.seats.stock_due(EVENT), Some(Timestamp(6_000)));
     fixture.seats.release(
         key(2),
@@ -357,9 +313,7 @@ fn stock_is_reported_at_most_once_a_second_and_only_if_it_has_changed() {
         &mut fixture.due,
     );
     assert_eq!(
-        fixture
-            .seats
-            .take_stock_report(EVENT, None, Timestamp(6_000)),
+        fixture.seats.take_stock_report(EVENT, None, Timestamp(6_000)),
         None,
         "the stock is the same as in the last report"
     );
@@ -374,16 +328,10 @@ fn seats_are_conserved_under_random_operations_and_survive_a_snapshot() {
     for seed in 0..6u64 {
         let mut random = seed;
         let mut next = |below: u64| {
-            random = random
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1_442_695);
+            random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695);
             (random >> 33) % below
         };
-        let layouts = vec![
-            seated(4, 12),
-            Layout::Standing { capacity: 20 },
-            seated(1, 70),
-        ];
+        let layouts = vec![seated(4, 12), Layout::Standing { capacity: 20 }, seated(1, 70)];
         let mut fixture = fixture(layouts.clone());
         let mut now = 1_000;
         for step in 0..4_000 {
@@ -426,15 +374,10 @@ fn seats_are_conserved_under_random_operations_and_survive_a_snapshot() {
                         .seats
                         .pin(key(order), generation, Timestamp(now), &mut fixture.due)
                 }
-                4 => fixture.seats.unpin(
-                    key(order),
-                    Timestamp(until),
-                    Timestamp(now),
-                    &mut fixture.due,
-                ),
-                5 => fixture
+                4 => fixture
                     .seats
-                    .extend(key(order), Timestamp(until), &mut fixture.due),
+                    .unpin(key(order), Timestamp(until), Timestamp(now), &mut fixture.due),
+                5 => fixture.seats.extend(key(order), Timestamp(until), &mut fixture.due),
                 6 => {
                     let (tickets, due) = (&mut fixture.tickets, &mut fixture.due);
                     _ = fixture.seats.sell(key(order), Timestamp(now), tickets, due);
@@ -445,20 +388,12 @@ fn seats_are_conserved_under_random_operations_and_survive_a_snapshot() {
                         .seats
                         .release(key(order), &[0; 32], Timestamp(now), tickets, due);
                 }
-                8 => {
-                    _ = fixture
-                        .seats
-                        .undo_hold(key(order), Timestamp(now), &mut fixture.due)
-                }
+                8 => _ = fixture.seats.undo_hold(key(order), Timestamp(now), &mut fixture.due),
                 _ => {
                     while let Some((_, due)) = fixture.due.pop_due(Timestamp(now)) {
                         match due {
                             Due::Leg(leg) => {
-                                assert!(fixture.seats.expire(
-                                    leg,
-                                    Timestamp(now),
-                                    &mut fixture.due
-                                ));
+                                assert!(fixture.seats.expire(leg, Timestamp(now), &mut fixture.due));
                             }
                             _ => _ = fixture.seats.take_stock_report(EVENT, None, Timestamp(now)),
                         }
@@ -533,16 +468,11 @@ fn restore(fixture: &Fixture, plan: &EventPlan) -> (Fixture, DueIndex) {
     let mut due = DueIndex::default();
     seats.install(plan, HERE);
     for leg in fixture.seats.legs() {
-        seats
-            .restore_leg(&leg, &mut due)
-            .expect("its seats are free");
+        seats.restore_leg(&leg, &mut due).expect("its seats are free");
     }
     let saved = fixture.seats.save_event(EVENT).expect("the event is known");
     seats.restore_event(&saved, &mut due);
-    fixture
-        .seats
-        .ended()
-        .for_each(|ended| seats.restore_ended(ended));
+    fixture.seats.ended().for_each(|ended| seats.restore_ended(ended));
     let (generation, hold_ms) = fixture.seats.marks();
     seats.restore_marks(generation, hold_ms);
     let mut table = TicketTable::default();
@@ -584,9 +514,5 @@ fn seventy_thousand_seats_all_held_one_by_one_fit_in_eight_mebibytes() {
         }
     }
     assert_eq!(fixture.seats.counts(EVENT).held, 70_000);
-    assert!(
-        fixture.seats.heap_bytes() <= 8 << 20,
-        "{}",
-        fixture.seats.heap_bytes()
-    );
+    assert!(fixture.seats.heap_bytes() <= 8 << 20, "{}", fixture.seats.heap_bytes());
 }

@@ -97,18 +97,12 @@ impl TicketTable {
     }
 
     /// Marks `tickets` as void after their leg has given up their seats. `leg` is the number of that leg.
-    pub(crate) fn void(
-        &mut self,
-        tickets: impl Iterator<Item = Ticket>,
-        leg: u32,
-        due: &mut DueIndex,
-    ) {
+    pub(crate) fn void(&mut self, tickets: impl Iterator<Item = Ticket>, leg: u32, due: &mut DueIndex) {
         let state = TicketState::Void;
         for ticket in tickets {
             self.set_resale(ticket.id, None, due);
             let holder = self.owners.get(ticket.id).holder;
-            self.changed_holders
-                .extend(holder.map(|it| (it, ticket.id)));
+            self.changed_holders.extend(holder.map(|it| (it, ticket.id)));
             if let Some(other) = self.other.get_mut(&ticket.id) {
                 other.state = state;
             } else if let Some(number) = self.number_of(&ticket, leg) {
@@ -138,8 +132,7 @@ impl TicketTable {
     fn insert_other(&mut self, ticket: Ticket) {
         self.remove_other(ticket.id);
         self.other.insert(ticket.id, ticket);
-        self.other_by_event
-            .insert((ticket.section.event, ticket.id));
+        self.other_by_event.insert((ticket.section.event, ticket.id));
     }
 
     fn remove_other(&mut self, id: TicketId) -> bool {
@@ -197,14 +190,11 @@ impl TicketTable {
 
     /// Appends a scan to a ticket's scans. The limit of [`add_scan`] on the number of scans applies.
     pub(crate) fn record_scan(&mut self, ticket: &Ticket, leg: Option<u32>, scan: RecordedScan) {
-        let has_others =
-            self.first_scan(ticket, leg).is_some() || self.later_scans.contains_key(&ticket.id);
+        let has_others = self.first_scan(ticket, leg).is_some() || self.later_scans.contains_key(&ticket.id);
         match leg.filter(|_| !has_others) {
             Some(leg) => {
                 let hash = hash_of(&ticket.id);
-                let number = self
-                    .first_scans
-                    .add(FirstScan::new(leg, ticket.ordinal, scan));
+                let number = self.first_scans.add(FirstScan::new(leg, ticket.ordinal, scan));
                 self.live.remove(hash, leg);
                 self.live.insert(hash, number | SCANNED);
             }
@@ -214,12 +204,7 @@ impl TicketTable {
 
     /// Restores the scans of a ticket from a snapshot. The limit of [`add_scan`] on the number of scans is not applied, because a void
     /// ticket can exceed that limit by one.
-    pub(crate) fn restore_scans(
-        &mut self,
-        ticket: &Ticket,
-        leg: Option<u32>,
-        scans: &[RecordedScan],
-    ) {
+    pub(crate) fn restore_scans(&mut self, ticket: &Ticket, leg: Option<u32>, scans: &[RecordedScan]) {
         let Some((first, later)) = scans.split_first() else {
             return;
         };
@@ -255,12 +240,10 @@ impl TicketTable {
     /// The first scans of valid tickets, each with the number of its leg and the seat's index in it.
     pub(super) fn scanned_legs(&self) -> impl Iterator<Item = (u32, u8, RecordedScan)> + '_ {
         let numbers = self.live.slots_unordered();
-        numbers
-            .filter(|number| number & SCANNED != 0)
-            .map(|number| {
-                let first = self.first_scans.at(number ^ SCANNED);
-                (first.leg, first.ordinal, first.scan())
-            })
+        numbers.filter(|number| number & SCANNED != 0).map(|number| {
+            let first = self.first_scans.at(number ^ SCANNED);
+            (first.leg, first.ordinal, first.scan())
+        })
     }
 
     pub(super) fn later_scans(&self) -> &BTreeMap<TicketId, Vec<RecordedScan>> {
@@ -275,8 +258,7 @@ impl TicketTable {
     pub(super) fn void_of(&self, event: EventId) -> Vec<Ticket> {
         let all = (event, TicketId(0))..=(event, TicketId(u128::MAX));
         let ids = self.other_by_event.range(all);
-        ids.filter_map(|(_, id)| self.other.get(id).copied())
-            .collect()
+        ids.filter_map(|(_, id)| self.other.get(id).copied()).collect()
     }
 
     pub fn heap_bytes(&self) -> usize {
@@ -343,15 +325,10 @@ impl Tickets<'_> {
 
     /// The scans of a ticket, oldest first.
     pub fn scans(&self, ticket: &Ticket) -> Vec<RecordedScan> {
-        let first = self
-            .table
-            .first_scan(ticket, self.seats.leg_of_ticket(ticket));
+        let first = self.table.first_scan(ticket, self.seats.leg_of_ticket(ticket));
         let first = first.map(|first| self.table.first_scans.at(first).scan());
         let later = self.table.later_scans.get(&ticket.id);
-        first
-            .into_iter()
-            .chain(later.into_iter().flatten().copied())
-            .collect()
+        first.into_iter().chain(later.into_iter().flatten().copied()).collect()
     }
 
     /// The revision of a ticket's present code: 0 at the sale, and higher with each new code.
@@ -377,19 +354,13 @@ impl Tickets<'_> {
             return Vec::new();
         }
         let tickets = self.sorted().into_iter();
-        tickets
-            .filter_map(|ticket| self.record_of(&ticket))
-            .collect()
+        tickets.filter_map(|ticket| self.record_of(&ticket)).collect()
     }
 
     /// The record of a ticket's changes; `None` if it has had none since its sale.
     pub(crate) fn record_of(&self, ticket: &Ticket) -> Option<TicketRecord> {
         let own = self.ownership(ticket.id);
-        let Ownership {
-            holder,
-            offer,
-            resale,
-        } = own;
+        let Ownership { holder, offer, resale } = own;
         let record = TicketRecord {
             ticket: ticket.id,
             revision: self.revision(ticket.id),
@@ -398,8 +369,7 @@ impl Tickets<'_> {
             offer,
             resale,
         };
-        let is_special =
-            record.revision > 0 || !record.scans.is_empty() || own != Ownership::default();
+        let is_special = record.revision > 0 || !record.scans.is_empty() || own != Ownership::default();
         is_special.then_some(record)
     }
 

@@ -24,8 +24,7 @@ impl Tickets<'_> {
         for ticket in sold.into_iter().flat_map(|no| self.seats.tickets_of(no.0)) {
             let has_entered = self.scans(&ticket).iter().any(|it| it.is(Movement::Entry));
             let holder = self.ownership(ticket.id).holder;
-            let is_valid =
-                || (self.sold(ticket.id)).is_some_and(|it| it.state == TicketState::Valid);
+            let is_valid = || (self.sold(ticket.id)).is_some_and(|it| it.state == TicketState::Valid);
             if (has_entered || holder.is_some()) && is_valid() {
                 found.used += u16::from(has_entered);
                 found.recipients.extend(holder);

@@ -67,14 +67,8 @@ impl<'a> SeatsView<'a> {
 
     /// Finds the best `count` available seats in `sections`, without holding them. Returns their tier, their price, and their distance from
     /// the hall's best seats in half seat widths; `None` if no suitable seats are available. See [`SeatTable::best_free`].
-    pub fn best_free(
-        self,
-        sections: &[SectionNo],
-        count: u8,
-        accessible: bool,
-    ) -> Option<(u16, Money, usize)> {
-        self.table
-            .best_free(self.event, sections, count, accessible)
+    pub fn best_free(self, sections: &[SectionNo], count: u8, accessible: bool) -> Option<(u16, Money, usize)> {
+        self.table.best_free(self.event, sections, count, accessible)
     }
 
     /// The seats of a section that are listed for resale; `None` for each standing place. See [`SeatTable::seats_on_sale`].

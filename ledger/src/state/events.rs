@@ -13,10 +13,7 @@ pub(super) const EVENTS: Table = Table {
     save: |ledger| save_events(ledger, ledger.events.values()),
     digest: |ledger, digest| {
         let events = ledger.events.values().map(|state| {
-            let EventState {
-                plan,
-                waiting_room_due,
-            } = state;
+            let EventState { plan, waiting_room_due } = state;
             (plan, waiting_room_due)
         });
         digest.put_all("events", events);
@@ -36,10 +33,7 @@ pub(super) const EVENTS: Table = Table {
     repair: None,
 };
 
-fn save_events<'a>(
-    ledger: &'a Ledger,
-    events: impl Iterator<Item = &'a EventState> + Send + 'a,
-) -> Parts<'a> {
+fn save_events<'a>(ledger: &'a Ledger, events: impl Iterator<Item = &'a EventState> + Send + 'a) -> Parts<'a> {
     Box::new(events.filter_map(|state| {
         Some(Part::Event(Box::new(EventPart {
             plan: state.plan.clone(),
@@ -68,10 +62,7 @@ pub(super) fn restore_event(ledger: &mut Ledger, part: Box<EventPart>) -> Restor
     if let Some(at) = waiting_room_due {
         ledger.due.set(at, Due::WaitingRoom(event));
     }
-    let state = EventState {
-        plan,
-        waiting_room_due,
-    };
+    let state = EventState { plan, waiting_room_due };
     ledger.events.insert(event, state);
     Ok(())
 }
@@ -111,9 +102,7 @@ pub(super) const WAITING_ROOMS: Table = Table {
 
 fn save_rooms<'a>(rooms: impl Iterator<Item = &'a WaitingRoom> + Clone + Send + 'a) -> Parts<'a> {
     let save = |room: &WaitingRoom| Part::WaitingRoom(Box::new(room.save()));
-    let rosters = rooms
-        .clone()
-        .flat_map(|it| it.roster_parts(PART_ENTRIES_MAX));
+    let rosters = rooms.clone().flat_map(|it| it.roster_parts(PART_ENTRIES_MAX));
     Box::new(rooms.map(save).chain(rosters.map(Part::Roster)))
 }
 
@@ -141,7 +130,6 @@ pub(super) fn restore_roster(ledger: &mut Ledger, part: RosterPart) -> Restored 
     let event = part.event;
     let room = ledger.waiting_rooms.get_mut(&event);
     let room = room.filter(|room| room.joined() == part.first);
-    room.ok_or(RestoreError::WaitingRoom { event })?
-        .restore_people(&part);
+    room.ok_or(RestoreError::WaitingRoom { event })?.restore_people(&part);
     Ok(())
 }

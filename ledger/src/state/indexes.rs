@@ -25,10 +25,7 @@ pub(super) const MAILS: Table = Table {
 
 /// The table of sales figures. The figures depend on both orders and payments. When a snapshot is restored, [`Ledger::count_order`]
 /// therefore adds the orders to this table only after the snapshot's last part.
-pub(super) const TAKINGS: Table = of_orders(
-    |_, _| {},
-    |ledger, slice| drop(ledger.takings.remove(&slice.event)),
-);
+pub(super) const TAKINGS: Table = of_orders(|_, _| {}, |ledger, slice| drop(ledger.takings.remove(&slice.event)));
 
 /// The counts of recent checkouts. A restore does not rebuild them.
 pub(super) const CHECKOUTS: Table = of_orders(
@@ -51,8 +48,7 @@ pub(super) const VOUCHER_USES: Table = of_orders(
 );
 
 /// The index of the events that belong to each tour. An event is added when it is installed or restored.
-pub(super) const TOURS: Table =
-    of_orders(|_, _| {}, |ledger, slice| ledger.tours.remove(slice.event));
+pub(super) const TOURS: Table = of_orders(|_, _| {}, |ledger, slice| ledger.tours.remove(slice.event));
 
 /// The checks only save time, so a replica that starts from a snapshot has none.
 pub(super) const SLICE_CHECKS: Table = of_orders(

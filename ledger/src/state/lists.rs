@@ -73,10 +73,7 @@ impl Owner for EventId {
     }
 }
 
-pub(super) fn save<K: Owner, V: Clone + Sync>(
-    lists: &Lists<K, V>,
-    part: fn(Vec<(K, V)>) -> Part,
-) -> Parts<'_> {
+pub(super) fn save<K: Owner, V: Clone + Sync>(lists: &Lists<K, V>, part: fn(Vec<(K, V)>) -> Part) -> Parts<'_> {
     chunks(lists.iter().flat_map(entries), part)
 }
 
@@ -90,9 +87,7 @@ pub(super) fn slice<'a, K: Owner, V: Clone + Sync>(
     chunks(wanted.flat_map(entries), part)
 }
 
-fn entries<'a, K: Copy, V: Clone>(
-    (key, list): (&'a K, &'a Vec<V>),
-) -> impl Iterator<Item = (K, V)> {
+fn entries<'a, K: Copy, V: Clone>((key, list): (&'a K, &'a Vec<V>)) -> impl Iterator<Item = (K, V)> {
     list.iter().map(|entry| (*key, entry.clone()))
 }
 

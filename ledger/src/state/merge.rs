@@ -12,16 +12,11 @@ use crate::part::Part;
 impl Ledger {
     /// Adds the event of `slice`, which was built from `parts`. The shard must have none of its ids. After an error, the caller removes
     /// the event.
-    pub(crate) fn take_over<'a>(
-        &mut self,
-        slice: Self,
-        parts: impl Iterator<Item = &'a Part>,
-    ) -> Restored {
+    pub(crate) fn take_over<'a>(&mut self, slice: Self, parts: impl Iterator<Item = &'a Part>) -> Restored {
         for order in slice.orders.into_orders() {
             add_order(self, order);
         }
-        let others =
-            parts.filter(|it| !matches!(it, Part::Head(_) | Part::Orders(_) | Part::Postings(_)));
+        let others = parts.filter(|it| !matches!(it, Part::Head(_) | Part::Orders(_) | Part::Postings(_)));
         let saved_events = self.add_parts(others.cloned())?;
         self.restore_saved_events(&saved_events);
         self.journal.stored.extend(slice.journal.stored);

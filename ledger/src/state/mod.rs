@@ -51,9 +51,7 @@ use crate::messages::{Inboxes, Outboxes};
 use crate::office::ExpiredReservations;
 use crate::orders::{ClosedOrders, OrderTable, RefusedOrder, Remembered};
 use crate::part::{Content, Head, Part, RestoreError};
-use crate::payments::{
-    Dispute, Instruments, Payments, Refund, RefundCall, RefundReport, Suspension,
-};
+use crate::payments::{Dispute, Instruments, Payments, Refund, RefundCall, RefundReport, Suspension};
 use crate::queue::{Pause, WaitingRoom};
 use crate::quotas::{Quotas, VoucherUses};
 use crate::reports::{SourceVisits, Takings};

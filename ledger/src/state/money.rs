@@ -65,11 +65,7 @@ pub(super) const PAYMENTS: Table = Table {
 };
 
 fn copy_payments(ledger: &Ledger, order: &Order, copy: &mut Ledger) {
-    let kinds = [
-        PaymentKind::Checkout,
-        PaymentKind::Surcharge,
-        PaymentKind::Part,
-    ];
+    let kinds = [PaymentKind::Checkout, PaymentKind::Surcharge, PaymentKind::Part];
     for attempt in kinds.into_iter().flat_map(PaymentKind::numbers) {
         let order = order.id;
         if let Some(known) = ledger.payments.get(AttemptKey { order, attempt }) {

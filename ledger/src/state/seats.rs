@@ -126,9 +126,7 @@ fn slice_tickets<'a>(ledger: &'a Ledger, slice: &'a Slice) -> Parts<'a> {
     let mut tickets = ledger.tickets().sorted_of(slice.event);
     let old_codes = ledger.tickets.old_codes.part(&legs, &tickets).pieces();
     planted!(SliceForgetsTicketRecords => tickets.clear());
-    let records = tickets
-        .into_iter()
-        .filter_map(|it| ledger.tickets().record_of(&it));
+    let records = tickets.into_iter().filter_map(|it| ledger.tickets().record_of(&it));
     let old_codes = old_codes.into_iter().map(Part::OldCodes);
     Box::new(chunks(records, Part::TicketRecords).chain(old_codes))
 }
@@ -149,9 +147,7 @@ fn restore_record(ledger: &mut Ledger, record: TicketRecord) -> Option<()> {
         ledger.tickets.set_revision(ticket.id, record.revision);
     }
     let own = record.ownership();
-    ledger
-        .tickets
-        .set_ownership(ticket.id, own, &mut ledger.due);
+    ledger.tickets.set_ownership(ticket.id, own, &mut ledger.due);
     let mut scans = record.scans.iter();
     if !scans.all(|scan| ledger.doors.has(event, scan.door)) {
         return None;

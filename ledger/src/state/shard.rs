@@ -78,23 +78,15 @@ pub(super) const QUOTAS: Table = Table {
     repair: None,
 };
 
-pub(super) fn restore_homes(
-    ledger: &mut Ledger,
-    homes: Vec<(EventId, Claimant, ShardId)>,
-) -> Restored {
+pub(super) fn restore_homes(ledger: &mut Ledger, homes: Vec<(EventId, Claimant, ShardId)>) -> Restored {
     add_all(homes, |(event, claimant, home)| {
         ledger.quotas.set_home(event, claimant, home);
     })
 }
 
-pub(super) fn restore_counts(
-    ledger: &mut Ledger,
-    counts: Vec<(EventId, Counter, ShardId, u32)>,
-) -> Restored {
+pub(super) fn restore_counts(ledger: &mut Ledger, counts: Vec<(EventId, Counter, ShardId, u32)>) -> Restored {
     add_all(counts, |(event, counter, shard, count)| {
-        ledger
-            .quotas
-            .change_count(event, (counter, shard), |_| count);
+        ledger.quotas.change_count(event, (counter, shard), |_| count);
     })
 }
 
@@ -245,11 +237,7 @@ fn outbox_parts(to: ShardId, outbox: &Outbox) -> impl Iterator<Item = Part> + '_
         let messages: Vec<Message> = messages.cloned().collect();
         let through = first + messages.len() as u64;
         next = (through < outbox.next()).then_some(through);
-        Some(Part::Outbox(OutboxPart {
-            to,
-            first,
-            messages,
-        }))
+        Some(Part::Outbox(OutboxPart { to, first, messages }))
     })
 }
 

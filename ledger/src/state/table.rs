@@ -70,9 +70,7 @@ pub(super) fn chunks<'a, T: 'a>(
 
 /// Returns an iterator that calls `list` only when its first item is requested. Writing a snapshot uses this so that it does not keep the
 /// sorted copies of several lists in memory at once.
-pub(super) fn later<List: IntoIterator>(
-    list: impl FnOnce() -> List,
-) -> impl Iterator<Item = List::Item> {
+pub(super) fn later<List: IntoIterator>(list: impl FnOnce() -> List) -> impl Iterator<Item = List::Item> {
     std::iter::once_with(list).flatten()
 }
 

@@ -40,9 +40,9 @@ impl Ledger {
         for table in tables().rev() {
             match table.scope {
                 Scope::Shard => {}
-                Scope::Archived { drop, .. }
-                | Scope::Discarded { drop }
-                | Scope::Index { drop, .. } => drop(self, &slice),
+                Scope::Archived { drop, .. } | Scope::Discarded { drop } | Scope::Index { drop, .. } => {
+                    drop(self, &slice)
+                }
             }
         }
     }

@@ -38,33 +38,21 @@ impl Ledger {
     /// # Errors
     /// The rejection of the first refused step, or `Busy` while an answer is missing. The command's handler must return the error without
     /// changing any state.
-    pub(crate) fn ask(
-        &mut self,
-        steps: impl IntoIterator<Item = (ShardId, Step)>,
-    ) -> Result<Vec<Grant>, Rejection> {
+    pub(crate) fn ask(&mut self, steps: impl IntoIterator<Item = (ShardId, Step)>) -> Result<Vec<Grant>, Rejection> {
         let run = &mut self.transactions.run;
         let mut answers = Vec::new();
         for (shard, step) in steps {
-            let known = run
-                .steps
-                .iter()
-                .position(|it| it.shard == shard && it.step == step);
+            let known = run.steps.iter().position(|it| it.shard == shard && it.step == step);
             let index = known.unwrap_or_else(|| {
                 let answer = None;
-                run.steps.push(AskedStep {
-                    shard,
-                    step,
-                    answer,
-                });
+                run.steps.push(AskedStep { shard, step, answer });
                 run.steps.len() - 1
             });
             run.used.insert(index as u32);
             answers.push(run.steps[index].answer.clone());
         }
         let answers = answers.into_iter();
-        answers
-            .map(|it| it.unwrap_or(Err(Rejection::Busy)))
-            .collect()
+        answers.map(|it| it.unwrap_or(Err(Rejection::Busy))).collect()
     }
 
     /// Asks one shard to prepare one step, and returns its grant. The errors are those of [`Self::ask`].
@@ -143,16 +131,10 @@ impl Ledger {
             deadline,
             steps,
         });
-        Ok(Acceptance::Deferred {
-            transaction: number,
-        })
+        Ok(Acceptance::Deferred { transaction: number })
     }
 
-    fn begin_transaction(
-        &mut self,
-        command: &Command,
-        steps: &[AskedStep],
-    ) -> Result<u64, Rejection> {
+    fn begin_transaction(&mut self, command: &Command, steps: &[AskedStep]) -> Result<u64, Rejection> {
         let all = &mut self.transactions;
         if subject(command).is_none_or(|subject| all.subjects.contains_key(&subject)) {
             return Err(Rejection::Busy);
@@ -255,20 +237,11 @@ impl Ledger {
         for (index, asked) in (0..).zip(steps) {
             // A shard keeps nothing of a step that it has refused.
             if !matches!(asked.answer, Some(Err(_))) {
-                shards
-                    .entry(asked.shard)
-                    .or_default()
-                    .extend(committed.get(&index));
+                shards.entry(asked.shard).or_default().extend(committed.get(&index));
             }
         }
         for (shard, committed) in shards {
-            self.outboxes.send(
-                shard,
-                Message::Finish {
-                    transaction,
-                    committed,
-                },
-            );
+            self.outboxes.send(shard, Message::Finish { transaction, committed });
         }
     }
 }

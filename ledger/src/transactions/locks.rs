@@ -26,10 +26,7 @@ impl Ledger {
         }))
     }
 
-    pub(crate) fn check_unlocked(
-        &self,
-        locks: impl IntoIterator<Item = Lock>,
-    ) -> Result<(), Rejection> {
+    pub(crate) fn check_unlocked(&self, locks: impl IntoIterator<Item = Lock>) -> Result<(), Rejection> {
         if locks.into_iter().any(|it| self.transactions.is_locked(it)) {
             Err(Rejection::Busy)
         } else {

@@ -15,13 +15,7 @@ impl Ledger {
     }
 
     /// Handles [`Message::Prepare`]: checks a step, locks what it needs, and sends the answer to the coordinator.
-    pub(crate) fn prepare_step(
-        &mut self,
-        coordinator: ShardId,
-        transaction: u64,
-        index: u32,
-        step: &Step,
-    ) {
+    pub(crate) fn prepare_step(&mut self, coordinator: ShardId, transaction: u64, index: u32, step: &Step) {
         self.complete_changes(Cause::default());
         let answer = self.prepare(step, self.clock.now);
         if let Ok(grant) = &answer {
@@ -48,12 +42,7 @@ impl Ledger {
     }
 
     /// Handles [`Message::Finish`]: carries out a transaction's steps that are in `committed`, and undoes the others.
-    pub(crate) fn finish_steps(
-        &mut self,
-        coordinator: ShardId,
-        transaction: u64,
-        committed: &[u32],
-    ) {
+    pub(crate) fn finish_steps(&mut self, coordinator: ShardId, transaction: u64, committed: &[u32]) {
         let now = self.clock.now;
         for prepared in self.transactions.take_prepared(coordinator, transaction) {
             if committed.contains(&prepared.index) {

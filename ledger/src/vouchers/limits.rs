@@ -30,13 +30,7 @@ impl Voucher {
 
 impl Ledger {
     /// Number of tickets for which this buyer can still use a promo code.
-    pub fn voucher_left(
-        &self,
-        event: EventId,
-        voucher: &Voucher,
-        code: VoucherCode,
-        buyer: BuyerId,
-    ) -> u32 {
+    pub fn voucher_left(&self, event: EventId, voucher: &Voucher, code: VoucherCode, buyer: BuyerId) -> u32 {
         self.quota_left(event, &voucher.limits(code, buyer))
     }
 
@@ -56,29 +50,15 @@ impl Ledger {
 
     /// The per-buyer limit of an order's shared promo code, as the counter of `buyer` and its maximum. Returns `None` if the order has no
     /// shared code. Individual codes are limited per code instead of per buyer.
-    pub(crate) fn shared_code_limit(
-        &self,
-        order: &Order,
-        buyer: BuyerId,
-    ) -> Option<(Counter, u32)> {
+    pub(crate) fn shared_code_limit(&self, order: &Order, buyer: BuyerId) -> Option<(Counter, u32)> {
         let code = order.voucher().filter(|used| used.code.single == 0)?.code;
-        let voucher = self
-            .events
-            .get(&order.event)?
-            .plan
-            .rules
-            .voucher(code.voucher)?;
+        let voucher = self.events.get(&order.event)?.plan.rules.voucher(code.voucher)?;
         let [_, each] = voucher.limits(code, buyer);
         Some(each)
     }
 
     /// Checks that `buyer` can take over an order's `tickets` without exceeding the per-buyer limit of the order's shared promo code.
-    pub(crate) fn check_voucher_limit(
-        &mut self,
-        order: &Order,
-        tickets: u32,
-        buyer: BuyerId,
-    ) -> Result<(), Rejection> {
+    pub(crate) fn check_voucher_limit(&mut self, order: &Order, tickets: u32, buyer: BuyerId) -> Result<(), Rejection> {
         let Some(limit) = self.shared_code_limit(order, buyer) else {
             return Ok(());
         };

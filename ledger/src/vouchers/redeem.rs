@@ -43,9 +43,7 @@ impl Ledger {
         // Some tickets of a group can be complimentary already.
         let is_partial = code == Some(VoucherCode::COMPLIMENTARY)
             && self.version >= version::RESERVATIONS
-            && order
-                .voucher()
-                .is_some_and(|used| used.places != order.places_left());
+            && order.voucher().is_some_and(|used| used.places != order.places_left());
         if order.voucher().map(|used| used.code) == code && !is_partial {
             return self.payment_acceptance(id);
         }
@@ -90,15 +88,9 @@ impl Ledger {
 
     /// Checks an order that replaces the order `earlier`. If the new order requests seats that are reserved for the voucher of `earlier`,
     /// it must use the same promo code.
-    pub(crate) fn check_voucher_seats(
-        &self,
-        earlier: &Order,
-        open: &OpenOrder,
-    ) -> Result<(), Rejection> {
+    pub(crate) fn check_voucher_seats(&self, earlier: &Order, open: &OpenOrder) -> Result<(), Rejection> {
         let is_kept = |voucher: &Voucher, want: &Want| match want {
-            Want::Seats { section, seats } => {
-                !voucher.kept_of(*section, seats.as_slice()).is_empty()
-            }
+            Want::Seats { section, seats } => !voucher.kept_of(*section, seats.as_slice()).is_empty(),
             Want::Standing { .. } | Want::Best { .. } => false,
         };
         let is_other_code = open.voucher != earlier.voucher().map(|used| used.code);
@@ -142,9 +134,7 @@ impl Ledger {
         let voucher = find(plan, code).ok()?;
         // A changed reservation keeps the discount that was agreed.
         let is_at_counter = open.office.is_some() && self.version >= version::LINE_TERMS;
-        let earlier = open
-            .instead_of
-            .filter(|_| open.has_tickets() || is_at_counter);
+        let earlier = open.instead_of.filter(|_| open.has_tickets() || is_at_counter);
         let earlier = earlier.and_then(|id| self.orders.get(&id).or(self.renewed_by(open)));
         let agreed = earlier.and_then(Order::voucher);
         let is_valid = !voucher.is_over(now) || agreed.is_some_and(|used| used.code == code);
@@ -165,28 +155,21 @@ impl Ledger {
         replaced: Option<&Order>,
         redemption: &mut Redemption,
     ) -> Result<bool, Rejection> {
-        let Redemption {
-            voucher,
-            code,
-            left,
-        } = redemption;
+        let Redemption { voucher, code, left } = redemption;
         let mut limits = voucher.limits(*code, open.buyer);
         if self.other_keeper(open.event, limits[0].0).is_none() {
             return Ok(false);
         }
         // An order that cannot have its seats must not keep the last tickets from others meanwhile.
         for leg in open.legs.iter().filter(|leg| leg.shard == self.shard) {
-            self.seats
-                .check_available(open.event, &leg.want, self.version)?;
+            self.seats.check_available(open.event, &leg.want, self.version)?;
         }
         if let Some(order) = replaced
             && let Some(used) = order.voucher()
             && used.code.voucher == code.voucher
         {
             // The keeper still counts the order that is being replaced.
-            let counted = voucher
-                .limits(used.code, order.buyer)
-                .map(|(counter, _)| counter);
+            let counted = voucher.limits(used.code, order.buyer).map(|(counter, _)| counter);
             for (_, max) in limits.iter_mut().filter(|(it, _)| counted.contains(it)) {
                 *max = max.saturating_add(order.voucher_tickets());
             }
@@ -198,25 +181,16 @@ impl Ledger {
     }
 
     /// Lets an order have seats that are kept for holders of its voucher.
-    pub(crate) fn unblock_voucher_seats(
-        &mut self,
-        open: &OpenOrder,
-        redemption: &Redemption,
-    ) -> Result<(), Rejection> {
+    pub(crate) fn unblock_voucher_seats(&mut self, open: &OpenOrder, redemption: &Redemption) -> Result<(), Rejection> {
         let mut kept = Vec::new();
         for leg in &open.legs {
             if let Want::Seats { section, seats } = &leg.want {
-                kept.push((
-                    *section,
-                    redemption.voucher.kept_of(*section, seats.as_slice()),
-                ));
+                kept.push((*section, redemption.voucher.kept_of(*section, seats.as_slice())));
             }
         }
         let count: usize = kept.iter().map(|(_, seats)| seats.len()).sum();
         if count > redemption.left as usize {
-            return Err(Rejection::VoucherUsedUp {
-                left: redemption.left,
-            });
+            return Err(Rejection::VoucherUsedUp { left: redemption.left });
         }
         for (section, seats) in kept.into_iter().filter(|(_, seats)| !seats.is_empty()) {
             let event = open.event;
@@ -232,9 +206,7 @@ impl Ledger {
             return;
         };
         let state = self.events.get(&order.event);
-        let all = state.map_or(PlaceMask::NONE, |it| {
-            order.places_for(&it.plan, &redemption.voucher)
-        });
+        let all = state.map_or(PlaceMask::NONE, |it| order.places_for(&it.plan, &redemption.voucher));
         let places = first_places(all, redemption.left);
         let code = redemption.code;
         if !places.is_empty() {
@@ -252,14 +224,11 @@ impl Order {
         let Some(voucher) = self.voucher_in(plan) else {
             return false;
         };
-        let is_early = voucher.opens_at.is_some()
-            && plan.rules.sale != Sale::Open
-            && self.ordered_at() < plan.rules.opens_at;
+        let is_early =
+            voucher.opens_at.is_some() && plan.rules.sale != Sale::Open && self.ordered_at() < plan.rules.opens_at;
         let has_kept_seats = self.held_legs().iter().any(|leg| match &leg.seats {
             LegSeats::Numbered(seats) => !voucher.kept_of(leg.section, seats.as_slice()).is_empty(),
-            LegSeats::Standing(_) => plan
-                .area(leg.section)
-                .is_some_and(|it| it.audience == Audience::Code),
+            LegSeats::Standing(_) => plan.area(leg.section).is_some_and(|it| it.audience == Audience::Code),
         });
         !self.is_by_office() && (is_early || has_kept_seats)
     }
@@ -272,9 +241,7 @@ impl Order {
     fn places_for(&self, plan: &EventPlan, voucher: &Voucher) -> PlaceMask {
         let legs = self.held_legs().into_iter();
         let sections = legs.flat_map(|leg| (0..leg.seats.count()).map(move |_| leg.section));
-        let counted = (0..)
-            .zip(sections)
-            .filter(|(_, it)| voucher.counts_in(plan, *it));
+        let counted = (0..).zip(sections).filter(|(_, it)| voucher.counts_in(plan, *it));
         counted.map(|(place, _)| place).collect()
     }
 }
@@ -323,12 +290,7 @@ impl Redemption {
     ///
     /// # Errors
     /// The presale has begun, but the voucher does not apply to all requested admission tickets, or has too few uses left.
-    pub(crate) fn opens_early(
-        &self,
-        plan: &EventPlan,
-        open: &OpenOrder,
-        now: Timestamp,
-    ) -> Result<bool, Rejection> {
+    pub(crate) fn opens_early(&self, plan: &EventPlan, open: &OpenOrder, now: Timestamp) -> Result<bool, Rejection> {
         if !self.voucher.opens_early(now) {
             return Ok(false);
         }

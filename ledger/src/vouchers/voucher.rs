@@ -90,10 +90,7 @@ pub struct VoucherCode {
 
 impl VoucherCode {
     /// A pseudo code that marks complimentary tickets from the box office. It uses the voucher number 0, which no real voucher has.
-    pub const COMPLIMENTARY: Self = Self {
-        voucher: 0,
-        single: 0,
-    };
+    pub const COMPLIMENTARY: Self = Self { voucher: 0, single: 0 };
 }
 
 impl Voucher {

@@ -126,10 +126,7 @@ impl Season {
     /// Buys four tickets by card or for cash.
     pub fn buy(&mut self) {
         let (section, count) = (SectionNo(0), 4);
-        let (shard, want) = (
-            self.world.plans[0].sections[0].shard,
-            Want::Standing { section, count },
-        );
+        let (shard, want) = (self.world.plans[0].sections[0].shard, Want::Standing { section, count });
         let open = OpenOrder {
             // So that it is held without an API server.
             office: (shard != HOME).then_some(OfficeOrder::until(Timestamp(600_000))),
@@ -154,8 +151,7 @@ impl Season {
     /// The holder of valid tickets gets what was stated.
     fn return_as_stated(&mut self, tickets: &[TicketId], command: &Command) -> Outcome {
         let order = self.order();
-        let is_valid =
-            |ticket: &TicketId| order.is_paid() && order.tickets().any(|it| it == *ticket);
+        let is_valid = |ticket: &TicketId| order.is_paid() && order.tickets().any(|it| it == *ticket);
         let stated = self.ledger().refund_by_rules(self.id, tickets);
         let stated = stated.filter(|_| tickets.iter().all(is_valid));
         let (before, credit) = (self.postings.len(), self.credit());
@@ -202,20 +198,14 @@ impl Season {
         let postings = self.ledger().postings(order).into_owned();
         let added = postings.strip_prefix(&*self.postings);
         let added = added.expect("earlier postings never change");
-        assert!(
-            outcome.is_ok() || added.is_empty(),
-            "a rejection has posted"
-        );
+        assert!(outcome.is_ok() || added.is_empty(), "a rejection has posted");
         self.check_facts(&changes, added);
         let is_by_clerk = matches!(
             command,
             Command::OfficeRefund(_) | Command::PayOut(_) | Command::MoveTickets(_)
         );
         let mut paid_out = added.iter().filter(|it| it.credit.till().is_some());
-        assert!(
-            is_by_clerk || paid_out.next().is_none(),
-            "no clerk has paid {added:?}"
-        );
+        assert!(is_by_clerk || paid_out.next().is_none(), "no clerk has paid {added:?}");
 
         let (invoice, before) = (order.invoice().expect("an invoice"), &self.invoice);
         let is_kept = invoice.corrections.starts_with(&before.corrections)
@@ -231,11 +221,7 @@ impl Season {
             "documents state {stated}: {totals:?}"
         );
         let taken = totals.sum(|flow| flow.debit.till().is_some());
-        assert!(
-            taken == self.cash.into(),
-            "tills have taken {}: {totals:?}",
-            self.cash
-        );
+        assert!(taken == self.cash.into(), "tills have taken {}: {totals:?}", self.cash);
         let credit = -totals.balance(Account::Credit);
         assert!(credit == self.credit().into(), "credit differs: {totals:?}");
         (self.postings, self.invoice) = (postings, invoice);
@@ -245,11 +231,7 @@ impl Season {
     /// Holds whenever no call is pending.
     pub fn check_provider(&self) {
         let posted = Totals::of(&self.postings).balance(Account::Provider);
-        assert!(
-            posted == self.books.balance(),
-            "{posted} posted, {:?}",
-            self.books
-        );
+        assert!(posted == self.books.balance(), "{posted} posted, {:?}", self.books);
     }
 
     /// After all tickets were refunded and all debts paid, the buyer has everything but the fees.
@@ -264,9 +246,6 @@ impl Season {
         let kept = fees + i128::from(self.credit());
         // A bank can take money that was refunded or kept before.
         let is_exact = self.books.disputed == 0;
-        assert!(
-            left <= kept && (left == kept || !is_exact),
-            "{left} left: {totals:?}"
-        );
+        assert!(left <= kept && (left == kept || !is_exact), "{left} left: {totals:?}");
     }
 }

@@ -136,8 +136,7 @@ impl Season {
         let (postings, places) = (self.postings.clone(), self.order().valid_places());
         let version = version::NEWEST;
         self.attempt(self.id.home(), Command::SetVersion { version });
-        self.world
-            .apply_everywhere(&Command::SetVersion { version });
+        self.world.apply_everywhere(&Command::SetVersion { version });
         assert_eq!(self.postings, postings);
         self.read_payment();
         assert_eq!(self.order().valid_places(), places);
@@ -176,9 +175,7 @@ impl Season {
             1 + self.world.rng.below(left as usize) as u64
         };
         let (id, status) = (self.books.next_id(), RefundStatus::Succeeded);
-        self.books
-            .refunds
-            .push(ReportedRefund::new(id, Money(amount), status));
+        self.books.refunds.push(ReportedRefund::new(id, Money(amount), status));
         self.read_payment()
     }
 
@@ -190,20 +187,14 @@ impl Season {
         }
         // The provider has made a refund, and its answer arrives after the bank's report.
         let due = self.ledger().payments_due(1).pop().filter(|due| {
-            due.reference != CASH
-                && self.books.disputed == 0
-                && due.amount < Money(self.books.refundable())
+            due.reference != CASH && self.books.disputed == 0 && due.amount < Money(self.books.refundable())
         });
         let made = due.filter(|_| self.world.rng.one_in(2));
         let made = made.map(|due| (self.make_refund(&due, due.amount), due));
         let books = &mut self.books;
         let (status, id, amount) = match (books.disputed, self.world.rng.below(4)) {
             (0, 0) => (DisputeStatus::Bounced, number, books.refundable()),
-            (0, 1) => (
-                DisputeStatus::ChargedBack,
-                number,
-                books.charged.div_ceil(3),
-            ),
+            (0, 1) => (DisputeStatus::ChargedBack, number, books.charged.div_ceil(3)),
             // One that was won is lost again.
             (0, 2) if number > 0 => (DisputeStatus::ChargedBack, number - 1, books.charged),
             (0, _) => (DisputeStatus::ChargedBack, number, books.charged),
@@ -235,10 +226,7 @@ impl Season {
         // Only what the bank has not taken can still go back.
         let left = self.books.refundable().saturating_sub(amount) + self.cash;
         let refundable = self.ledger().refundable(self.order().event);
-        assert!(
-            refundable <= Money(left),
-            "{refundable} can still be refunded"
-        );
+        assert!(refundable <= Money(left), "{refundable} can still be refunded");
         Some(())
     }
 

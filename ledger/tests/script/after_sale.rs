@@ -120,9 +120,7 @@ impl Story {
         while let Some(word) = rest.next() {
             match (*word, &mut price) {
                 ("for", price) => {
-                    let expected = rest
-                        .next()
-                        .and_then(|amount| amount.parse().map(Money).ok());
+                    let expected = rest.next().and_then(|amount| amount.parse().map(Money).ok());
                     *price = MovedPrice::New {
                         expected: expected.expect("an amount"),
                         method: String::new(),

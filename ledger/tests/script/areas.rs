@@ -11,12 +11,8 @@ impl Story {
             // `area 1 5 100 pools 0=4,1=6 until 60s`: shard, capacity, price and terms.
             "area" => {
                 let number = |at: usize| rest[at].parse::<u32>().unwrap();
-                let mut section =
-                    test_ledger::plan::standing(number(0) as u16, number(1), number(2).into());
-                set_terms(
-                    section.area.insert(added(AreaKind::Admission, &[])),
-                    &rest[3..],
-                );
+                let mut section = test_ledger::plan::standing(number(0) as u16, number(1), number(2).into());
+                set_terms(section.area.insert(added(AreaKind::Admission, &[])), &rest[3..]);
                 sections.push(section);
             }
             // `terms s0 for code`
@@ -28,11 +24,7 @@ impl Story {
                 set_terms(area, &rest[1..]);
             }
             // `pool 0 3`: its number and new capacity.
-            "pool" => set_capacity(
-                &mut self.plan,
-                rest[0].parse().unwrap(),
-                rest[1].parse().unwrap(),
-            ),
+            "pool" => set_capacity(&mut self.plan, rest[0].parse().unwrap(), rest[1].parse().unwrap()),
             "publish" => {
                 self.plan.version += 1;
                 return self.setting("event", &[]);

@@ -70,10 +70,7 @@ impl Story {
 
     /// `restored`: the present state is that of a backup, from which a new cluster begins.
     fn restore(&mut self) -> String {
-        self.world
-            .shards
-            .iter_mut()
-            .for_each(Ledger::begin_code_series);
+        self.world.shards.iter_mut().for_each(Ledger::begin_code_series);
         format!("series {}", self.world.shards[0].code_series())
     }
 

@@ -27,10 +27,7 @@ impl Story {
                         amount: Money(number(3)),
                     },
                     _ => RefundScope::Tickets {
-                        tickets: rest[3]
-                            .split(',')
-                            .map(|at| self.ticket(rest[0], at))
-                            .collect(),
+                        tickets: rest[3].split(',').map(|at| self.ticket(rest[0], at)).collect(),
                         fee: Money(number(5)),
                     },
                 },
@@ -108,15 +105,11 @@ impl Story {
             }
             // What each correction takes back.
             "corrections" => {
-                let known = self
-                    .world
-                    .shard(order(rest[0]).home())
-                    .order(order(rest[0]))?;
+                let known = self.world.shard(order(rest[0]).home()).order(order(rest[0]))?;
                 let invoice = known.invoice()?;
                 let amounts = invoice.corrections.iter();
                 let amounts = amounts.map(|it| invoice.corrected(known, it));
-                let amounts =
-                    amounts.map(|it| it.amount.signed() * if it.is_reversal { -1 } else { 1 });
+                let amounts = amounts.map(|it| it.amount.signed() * if it.is_reversal { -1 } else { 1 });
                 return Some(format!("{:?}", amounts.collect::<Vec<_>>()));
             }
             _ => return None,
@@ -128,9 +121,7 @@ impl Story {
 /// The same line is the same request.
 pub(super) fn request(words: &[&str]) -> u64 {
     let bytes = words.concat().into_bytes().into_iter();
-    bytes.fold(1, |id: u64, byte| {
-        id.wrapping_mul(31).wrapping_add(byte.into())
-    })
+    bytes.fold(1, |id: u64, byte| id.wrapping_mul(31).wrapping_add(byte.into()))
 }
 
 /// `payout 50 owed/cash2`: kind, amount, debit and credit.
@@ -140,11 +131,7 @@ fn show(posting: &Posting) -> String {
         None => account.name().to_owned(),
     };
     let (debit, credit) = (name(posting.debit), name(posting.credit));
-    format!(
-        "{} {} {debit}/{credit}",
-        posting.kind.name(),
-        posting.signed()
-    )
+    format!("{} {} {debit}/{credit}", posting.kind.name(), posting.signed())
 }
 
 /// A bounce without an amount is named after its payment, and a debit at the bank after its entry.

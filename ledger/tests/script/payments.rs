@@ -93,12 +93,7 @@ impl Story {
                 };
                 self.apply_at_home(rest[0], command)
             }
-            "refund" => self.apply_at_home(
-                rest[0],
-                Command::StartRefund {
-                    order: order(rest[0]),
-                },
-            ),
+            "refund" => self.apply_at_home(rest[0], Command::StartRefund { order: order(rest[0]) }),
             // `refunded o1 64 refused`: the refund has failed. `refunded o1 64 done 2`: it had failed twice before.
             "refunded" => {
                 let attempt = rest[1].parse().unwrap();
@@ -119,9 +114,7 @@ impl Story {
             "refund-tickets" => {
                 let home = self.world.shard(order(rest[0]).home());
                 let all: Vec<TicketId> = home.order(order(rest[0])).map_or(Vec::new(), |order| {
-                    (0..order.legs.len())
-                        .flat_map(|leg| order.leg_tickets(leg))
-                        .collect()
+                    (0..order.legs.len()).flat_map(|leg| order.leg_tickets(leg)).collect()
                 });
                 let chosen = rest[1].split(',').map(|at| {
                     let at: usize = at.parse().unwrap();
@@ -133,12 +126,7 @@ impl Story {
                 };
                 self.apply_at_home(rest[0], command)
             }
-            "settle" => self.apply_at_home(
-                rest[0],
-                Command::SettleRefunds {
-                    order: order(rest[0]),
-                },
-            ),
+            "settle" => self.apply_at_home(rest[0], Command::SettleRefunds { order: order(rest[0]) }),
             _ => return None,
         })
     }
@@ -150,9 +138,7 @@ fn payment_result(text: &str) -> PaymentResult {
     let reference = reference.into();
     match name {
         "done" => PaymentResult::Done { reference },
-        "refused" => PaymentResult::Refused {
-            reason: "no".into(),
-        },
+        "refused" => PaymentResult::Refused { reason: "no".into() },
         "must-act" => PaymentResult::BuyerMustAct {
             reference,
             action: ActionUrl("https://bank.example/".into()),

@@ -105,8 +105,7 @@ impl Story {
                 });
             } else if *word == "phase" {
                 let pass: &mut QueuePass = pass.as_mut().expect("after `pass`");
-                pass.index =
-                    QueuePass::index_in(words_left.next().unwrap().parse().unwrap(), pass.index);
+                pass.index = QueuePass::index_in(words_left.next().unwrap().parse().unwrap(), pass.index);
             } else if *word == "instead" {
                 instead_of = words_left.next().map(|name| order(name));
             } else if *word == "office" {
@@ -117,9 +116,7 @@ impl Story {
                 let office = office.as_mut().expect("after `office`");
                 let tickets = words_left.next().expect("types").split(',');
                 for (place, ticket) in tickets.enumerate() {
-                    office
-                        .types
-                        .push(ticket.trim_end_matches('!').parse().expect("a type"));
+                    office.types.push(ticket.trim_end_matches('!').parse().expect("a type"));
                     office.complimentary.0 |= u64::from(ticket.ends_with('!')) << place;
                 }
             } else if *word == "voucher" {
@@ -174,10 +171,7 @@ impl Story {
             )
         } else {
             let (name, seats) = text.split_once(':').unwrap();
-            let seats: Vec<SeatNo> = seats
-                .split(',')
-                .map(|seat| SeatNo(seat.parse().unwrap()))
-                .collect();
+            let seats: Vec<SeatNo> = seats.split(',').map(|seat| SeatNo(seat.parse().unwrap())).collect();
             let section = section(name);
             (
                 Want::Seats {
@@ -187,10 +181,7 @@ impl Story {
                 section,
             )
         };
-        let shard = self
-            .plan
-            .section(any)
-            .map_or(ShardId(1), |section| section.shard);
+        let shard = self.plan.section(any).map_or(ShardId(1), |section| section.shard);
         LegWant { shard, want }
     }
 
@@ -211,27 +202,16 @@ impl Story {
                 leg: key,
                 event,
                 buyer,
-                want: leg
-                    .want()
-                    .expect("a leg requested by numbers keeps its request"),
+                want: leg.want().expect("a leg requested by numbers keeps its request"),
                 until,
                 phase: found.phase_number(),
             };
-            match self
-                .world
-                .apply(leg.shard, &Command::HoldLeg(Box::new(hold)))
-            {
+            match self.world.apply(leg.shard, &Command::HoldLeg(Box::new(hold))) {
                 Ok(Acceptance::LegHeld(held)) => legs.push(held),
                 other => return answer(other),
             }
         }
-        self.apply(
-            home,
-            Command::RecordHeld {
-                order: found.id,
-                legs,
-            },
-        )
+        self.apply(home, Command::RecordHeld { order: found.id, legs })
     }
 }
 

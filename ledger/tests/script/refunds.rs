@@ -39,8 +39,7 @@ impl Story {
                 let mut other = self.plan.clone();
                 other.event.0 += 1;
                 let event = other.event;
-                self.world
-                    .apply_everywhere(&Command::InstallEvent(Box::new(other)));
+                self.world.apply_everywhere(&Command::InstallEvent(Box::new(other)));
                 let (from, tickets) = (order(rest[0]), vec![self.ticket(rest[0], rest[1])]);
                 let value = self.world.shard(from.home()).ticket_value(from, &tickets);
                 let exchange = ExchangeTickets {
@@ -129,10 +128,7 @@ impl Story {
                         rows.push(test_ledger::commands::own_refund(&due, &id, status));
                     }
                 }
-                rows.extend(
-                    left.is_positive()
-                        .then(|| done(format!("sum-{amount}"), left)),
-                );
+                rows.extend(left.is_positive().then(|| done(format!("sum-{amount}"), left)));
             }
         }
         let report = RecordRefunds {
@@ -230,13 +226,7 @@ impl Story {
             let paused = ledger.all_paused_refunds();
             all.extend(paused.map(|it| format!("{it:?}")));
             all.extend(ledger.payments_due(100).iter().map(|it| format!("{it:?}")));
-            all.extend(
-                ledger
-                    .tickets()
-                    .sorted()
-                    .into_iter()
-                    .map(|it| format!("{it:?}")),
-            );
+            all.extend(ledger.tickets().sorted().into_iter().map(|it| format!("{it:?}")));
             let mails = ledger.mails_due();
             all.extend(mails.map(|(of, why)| format!("{:?} {why:?} {:?}", of.id, of.mail_number)));
         }

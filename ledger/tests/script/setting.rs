@@ -18,8 +18,7 @@ impl Story {
             }
             "upgrade" => {
                 let version = rest[0].parse().unwrap();
-                self.world
-                    .apply_everywhere(&Command::SetVersion { version });
+                self.world.apply_everywhere(&Command::SetVersion { version });
                 String::new()
             }
             "section" => {
@@ -71,16 +70,11 @@ impl Story {
                     let numbers: Vec<u64> = numbers.map(|number| number.parse().unwrap()).collect();
                     match (option[0], &mut section.layout) {
                         ("price", _) => section.price = Money(numbers[0]),
-                        ("types", _) => {
-                            section.type_prices = numbers.into_iter().map(Money).collect()
-                        }
+                        ("types", _) => section.type_prices = numbers.into_iter().map(Money).collect(),
                         ("blocked", Layout::Seated(grid)) => {
-                            grid.blocked =
-                                numbers.iter().map(|seat| SeatNo(*seat as u16)).collect();
+                            grid.blocked = numbers.iter().map(|seat| SeatNo(*seat as u16)).collect();
                         }
-                        ("capacity", Layout::Standing { capacity }) => {
-                            *capacity = numbers[0] as u32
-                        }
+                        ("capacity", Layout::Standing { capacity }) => *capacity = numbers[0] as u32,
                         (other, _) => panic!("nothing to correct: {other}"),
                     }
                 }
@@ -99,9 +93,10 @@ impl Story {
                     rules: Box::new(self.plan.rules.clone()),
                 }))
             }
-            "remove-event" => all_the_same(self.world.apply_everywhere(&Command::RemoveEvent {
-                event: self.plan.event,
-            })),
+            "remove-event" => all_the_same(
+                self.world
+                    .apply_everywhere(&Command::RemoveEvent { event: self.plan.event }),
+            ),
             "at" => {
                 self.world.now = Timestamp(ms(rest[0]));
                 String::new()
@@ -126,13 +121,8 @@ impl Story {
             "deliver-some" => {
                 let (from, to) = rest[0].split_once('>').unwrap();
                 let shard = |text: &str| ShardId(text.parse().unwrap());
-                let limit = rest
-                    .get(1)
-                    .map_or(usize::MAX, |limit| limit.parse().unwrap());
-                format!(
-                    "{} messages",
-                    self.world.deliver_some(shard(from), shard(to), limit)
-                )
+                let limit = rest.get(1).map_or(usize::MAX, |limit| limit.parse().unwrap());
+                format!("{} messages", self.world.deliver_some(shard(from), shard(to), limit))
             }
             "new-leader" => {
                 let shard = ShardId(rest[0].parse().unwrap());
@@ -156,10 +146,7 @@ impl Story {
                 "ends" => rules.after_sale.ends_at = Timestamp(ms(pair[1])),
                 "returns" | "returns-for-credit" => {
                     let (kept_share, as_credit) = (pair[1].parse().unwrap(), pair[0] != "returns");
-                    rules.after_sale.returns = Some(ReturnTerms {
-                        kept_share,
-                        as_credit,
-                    });
+                    rules.after_sale.returns = Some(ReturnTerms { kept_share, as_credit });
                 }
                 "resale" => {
                     let kept_share = pair[1].parse().unwrap();
@@ -218,9 +205,7 @@ impl Story {
 fn offered(words: &[&str]) -> Voucher {
     let discount = match words[1] {
         "nothing" => Discount::Nothing,
-        share if share.ends_with('%') => {
-            Discount::Share(share.trim_end_matches('%').parse::<u16>().unwrap() * 100)
-        }
+        share if share.ends_with('%') => Discount::Share(share.trim_end_matches('%').parse::<u16>().unwrap() * 100),
         price if price.starts_with('=') => Discount::Price(price[1..].parse().map(Money).unwrap()),
         amount => Discount::Amount(amount.parse().map(Money).unwrap()),
     };

@@ -39,18 +39,10 @@ impl Story {
             }
             "stuck-payments" => {
                 let shards = self.world.shards.iter();
-                let stuck = shards.map(|shard| {
-                    shard
-                        .orders_stuck_in_payment(self.plan.event, shard.now())
-                        .count()
-                });
+                let stuck = shards.map(|shard| shard.orders_stuck_in_payment(self.plan.event, shard.now()).count());
                 stuck.sum::<usize>().to_string()
             }
-            "next-tick" => match self
-                .world
-                .shard(ShardId(rest[0].parse().unwrap()))
-                .next_due()
-            {
+            "next-tick" => match self.world.shard(ShardId(rest[0].parse().unwrap())).next_due() {
                 Some(at) => time(at),
                 None => "never".into(),
             },
@@ -118,18 +110,9 @@ impl Story {
     }
 
     fn show_tickets(&self, name: &str) -> String {
-        let tickets = self
-            .world
-            .shards
-            .iter()
-            .flat_map(|shard| shard.tickets().sorted());
-        let mine: Vec<_> = tickets
-            .filter(|ticket| ticket.order == order(name))
-            .collect();
-        let valid = mine
-            .iter()
-            .filter(|ticket| ticket.state == TicketState::Valid)
-            .count();
+        let tickets = self.world.shards.iter().flat_map(|shard| shard.tickets().sorted());
+        let mine: Vec<_> = tickets.filter(|ticket| ticket.order == order(name)).collect();
+        let valid = mine.iter().filter(|ticket| ticket.state == TicketState::Valid).count();
         format!("{valid} valid, {} void", mine.len() - valid)
     }
 
@@ -153,10 +136,7 @@ impl Story {
         let mut calls = Vec::new();
         for due in due.iter().filter(|due| due.order == order(name)) {
             let unknown = if due.unknown { " (repeat)" } else { "" };
-            calls.push(format!(
-                "{:?} {} of {}{unknown}",
-                due.step, due.attempt, due.amount
-            ));
+            calls.push(format!("{:?} {} of {}{unknown}", due.step, due.attempt, due.amount));
         }
         if calls.is_empty() {
             "nothing".into()
@@ -169,9 +149,7 @@ impl Story {
     fn show_takings(&self) -> String {
         let shards = self.world.shards.iter();
         let shown = shards.filter_map(|shard| {
-            let income = shard
-                .totals(self.plan.event)
-                .map_or(0, |it| it.money().income().0);
+            let income = shard.totals(self.plan.event).map_or(0, |it| it.money().income().0);
             let takings = shard.takings(self.plan.event).into_iter();
             let sold = takings.flat_map(|takings| takings.sold_from(Timestamp(0)));
             let sold = sold.map(|(at, section, sold)| {
@@ -192,10 +170,7 @@ impl Story {
 
     /// Refunds that the provider has accepted or that have failed.
     fn show_paused(&self, name: &str) -> String {
-        let paused = self
-            .world
-            .shard(order(name).home())
-            .paused_refunds(self.plan.event);
+        let paused = self.world.shard(order(name).home()).paused_refunds(self.plan.event);
         let paused = paused.filter(|(key, _)| key.order == order(name));
         let paused: Vec<String> = paused
             .map(|(key, attempt)| {

@@ -27,16 +27,7 @@ impl Story {
                     ceiling_percent: ALL_PERCENT,
                     ballot: None,
                 });
-                let usual = [
-                    "queue",
-                    "60",
-                    "draw",
-                    "beacon",
-                    "sale",
-                    "scheduled",
-                    "opens",
-                    "0s",
-                ];
+                let usual = ["queue", "60", "draw", "beacon", "sale", "scheduled", "opens", "0s"];
                 self.setting("event", &[&usual, &rest[1..]].concat())?
             }
             // `on night 1`, `on phase 2`
@@ -79,8 +70,7 @@ impl Story {
             }
             "results-due" => {
                 let room = self.world.shard(room).waiting_room(event)?;
-                let due =
-                    |has_won| room.ballot_mails_due(&self.plan.rules, has_won, self.world.now);
+                let due = |has_won| room.ballot_mails_due(&self.plan.rules, has_won, self.world.now);
                 let [won, lost] = [true, false].map(|it| Vec::from_iter(due(it)));
                 format!("won {won:?}, lost {lost:?}")
             }

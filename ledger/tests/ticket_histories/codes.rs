@@ -17,8 +17,7 @@ pub fn check(mut ledger: Ledger, records: &Records) {
     let codes = tickets.flat_map(|ticket| (0..=ticket.code).map(move |code| (ticket, code)));
     // The scans of a history have small ids.
     let scans = codes.clone();
-    let scans =
-        scans.map(|(ticket, code)| entry_scan(u64::MAX - u64::from(code), ticket.id, code, at));
+    let scans = scans.map(|(ticket, code)| entry_scan(u64::MAX - u64::from(code), ticket.id, code, at));
     let scans: Vec<Scan> = scans.collect();
     if scans.is_empty() {
         return;

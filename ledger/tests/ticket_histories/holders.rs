@@ -9,22 +9,9 @@ use super::records::{Applied, Records, TicketRecord};
 use super::tally::{Kind, Tally};
 
 impl Records {
-    pub fn follow_holder(
-        &mut self,
-        command: &Command,
-        acceptance: &Acceptance,
-        applied: &Applied,
-        tally: &mut Tally,
-    ) {
+    pub fn follow_holder(&mut self, command: &Command, acceptance: &Acceptance, applied: &Applied, tally: &mut Tally) {
         match (command, acceptance) {
-            (
-                Command::OfferTicket {
-                    ticket,
-                    holder,
-                    offer,
-                },
-                _,
-            ) => {
+            (Command::OfferTicket { ticket, holder, offer }, _) => {
                 let ticket = self.ticket(*ticket).held_by(*holder);
                 match (std::mem::replace(&mut ticket.offer, *offer), offer) {
                     (_, Some(_)) => tally.count(Kind::Offered),
@@ -32,14 +19,7 @@ impl Records {
                     (None, None) => {}
                 }
             }
-            (
-                Command::ResellTicket {
-                    ticket,
-                    holder,
-                    resale,
-                },
-                _,
-            ) => {
+            (Command::ResellTicket { ticket, holder, resale }, _) => {
                 let ticket = self.ticket(*ticket).held_by(*holder);
                 match (ticket.is_on_sale, resale) {
                     (false, Some(_)) => tally.count(Kind::PutOnSale),
@@ -53,19 +33,12 @@ impl Records {
                 if ticket.holder != *buyer {
                     let (now, rules) = (applied.ledger.now(), applied.plan.rules.after_sale);
                     let offer = ticket.offer.filter(|offer| now < offer.until);
-                    assert_eq!(
-                        offer.map(|offer| offer.to),
-                        Some(*buyer),
-                        "no offer of {ticket:?}"
-                    );
+                    assert_eq!(offer.map(|offer| offer.to), Some(*buyer), "no offer of {ticket:?}");
                     assert!(!rules.is_personal && !rules.has_ended(now));
                     ticket.hand_to(*buyer);
                     tally.count(Kind::Accepted);
                 }
-                assert_eq!(
-                    *revision, ticket.code,
-                    "the new holder gets the latest code"
-                );
+                assert_eq!(*revision, ticket.code, "the new holder gets the latest code");
             }
             (Command::GiveTickets { tickets, from, to }, _) => {
                 for id in tickets {
@@ -96,10 +69,7 @@ impl TicketRecord {
     }
 
     fn hand_to(&mut self, holder: BuyerId) {
-        assert!(
-            self.is_valid && self.entry.is_none(),
-            "{self:?} was passed on"
-        );
+        assert!(self.is_valid && self.entry.is_none(), "{self:?} was passed on");
         self.holder = holder;
         self.code += 1;
         self.offer = None;

@@ -18,11 +18,7 @@ impl Records {
             let paid = order.seat_price(ticket.leg.into(), ticket.ordinal);
             let paid = paid.expect("a sold seat has a price");
             let due = price(applied.plan, ticket.section.section);
-            assert_eq!(
-                paid.price + paid.credit,
-                Money(due),
-                "the price of {ticket:?}"
-            );
+            assert_eq!(paid.price + paid.credit, Money(due), "the price of {ticket:?}");
             let holder = self.order(ticket.order).buyer;
             self.issue(ticket, holder, (paid.price.0, paid.credit.0));
             tally.count(match paid.credit {
@@ -49,13 +45,7 @@ impl Records {
     }
 
     /// A repeated move issues no tickets.
-    pub fn moved(
-        &mut self,
-        moved: &MoveTickets,
-        issued: &[&Ticket],
-        plan: &EventPlan,
-        tally: &mut Tally,
-    ) {
+    pub fn moved(&mut self, moved: &MoveTickets, issued: &[&Ticket], plan: &EventPlan, tally: &mut Tally) {
         if issued.is_empty() {
             return;
         }
@@ -93,14 +83,9 @@ impl Records {
             }
             let successor = issued.iter().position(|new| new.seat == known.seat);
             let successor = successor.filter(|_| known.is_on_sale && known.entry.is_none());
-            issued.swap_remove(
-                successor.unwrap_or_else(|| panic!("lost without a reason: {known:?}")),
-            );
+            issued.swap_remove(successor.unwrap_or_else(|| panic!("lost without a reason: {known:?}")));
             let terms = applied.plan.rules.after_sale.resale;
-            self.end(
-                |ticket| ticket.id == void.id,
-                terms.expect("the event has resales"),
-            );
+            self.end(|ticket| ticket.id == void.id, terms.expect("the event has resales"));
             tally.count(match known.seat {
                 Some(_) => Kind::SeatResold,
                 None => Kind::StandingPlaceResold,

@@ -26,9 +26,7 @@ impl History {
             self.check_money(order, failed);
             self.check_tickets(order.id, failed);
         }
-        self.world
-            .shard_ids()
-            .for_each(|shard| self.check_takings(shard));
+        self.world.shard_ids().for_each(|shard| self.check_takings(shard));
         (1..=PEOPLE as u128).for_each(|person| self.check_credit(BuyerId(person)));
     }
 
@@ -39,10 +37,7 @@ impl History {
         let own = paused.filter(|(key, _)| key.order == order);
         let amounts = own.map(|(key, refund)| {
             let is_refused = self.provider.has_refused_refund(order, key.attempt);
-            assert!(
-                is_refused && refund.has_refund_failed(),
-                "{refund:?} pauses"
-            );
+            assert!(is_refused && refund.has_refund_failed(), "{refund:?} pauses");
             refund.amount.0
         });
         amounts.sum()
@@ -75,10 +70,7 @@ impl History {
         let ledger = self.world.shard(id.home());
         let valid = self.records.valid_of(id);
         let is_cancelled = self.plan(id.home()).rules.sale == Sale::Cancelled;
-        match (
-            ledger.order(id).map(|order| order.phase()),
-            valid.clone().count(),
-        ) {
+        match (ledger.order(id).map(|order| order.phase()), valid.clone().count()) {
             (Some(OrderPhase::Paid), 1..) if !is_cancelled => {}
             (Some(OrderPhase::Refunding), 0) if failed > 0 => {}
             (Some(OrderPhase::Refunded) | None, 0) => {}
@@ -108,9 +100,7 @@ impl History {
             created += order.money_turned_into_credit;
         }
         let ledgers = self.world.shards.iter();
-        let left: u64 = ledgers
-            .map(|ledger| ledger.balances().of(account(person)).0)
-            .sum();
+        let left: u64 = ledgers.map(|ledger| ledger.balances().of(account(person)).0).sum();
         assert_eq!(
             created,
             spent + left,

@@ -61,9 +61,7 @@ impl Provider {
             Some(reference) => PaymentResult::Done {
                 reference: reference.into(),
             },
-            None => PaymentResult::Refused {
-                reason: "card".into(),
-            },
+            None => PaymentResult::Refused { reason: "card".into() },
         };
         self.calls.push(Call {
             key,
@@ -84,10 +82,7 @@ impl Provider {
 
     /// Returns the number of the payment, which is its reference; `None` if the call is refused.
     fn with_card(&mut self, due: &PaymentDue, rng: &Rng, tally: &mut Tally) -> Option<usize> {
-        let at = due
-            .reference
-            .parse()
-            .unwrap_or_else(|_| self.find_or_add(due, rng));
+        let at = due.reference.parse().unwrap_or_else(|_| self.find_or_add(due, rng));
         let payment = &mut self.payments[at];
         assert_eq!(payment.order, due.order, "the payment of another order");
         let refusal = match (due.step, payment.state) {
@@ -96,9 +91,7 @@ impl Provider {
                 payment.state = State::Ended;
                 Some(Kind::Declined)
             }
-            (PaymentStep::Capture, State::Authorized) if rng.one_in(16) => {
-                Some(Kind::CaptureRefused)
-            }
+            (PaymentStep::Capture, State::Authorized) if rng.one_in(16) => Some(Kind::CaptureRefused),
             (PaymentStep::Capture, State::Authorized) => {
                 assert_eq!(due.amount, Money(payment.left), "the authorized amount");
                 payment.state = State::Captured;
@@ -118,11 +111,7 @@ impl Provider {
                 // The payment worker asks for all that is left if the payment has no parts.
                 let is_rest = PaymentKind::of(due.attempt).is_order_charge() && !due.has_parts;
                 let amount = if is_rest { payment.left } else { due.amount.0 };
-                assert!(
-                    0 < amount && amount <= payment.left,
-                    "{} left: {due:?}",
-                    payment.left
-                );
+                assert!(0 < amount && amount <= payment.left, "{} left: {due:?}", payment.left);
                 payment.left -= amount;
                 tally.count(Kind::RefundDone);
                 None

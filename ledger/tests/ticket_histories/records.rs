@@ -101,13 +101,7 @@ impl Records {
         self.resold(issued, applied, tally);
     }
 
-    fn follow_order(
-        &mut self,
-        command: &Command,
-        acceptance: &Acceptance,
-        applied: &Applied,
-        tally: &mut Tally,
-    ) {
+    fn follow_order(&mut self, command: &Command, acceptance: &Acceptance, applied: &Applied, tally: &mut Tally) {
         match command {
             Command::OpenOrder(open) if matches!(acceptance, Acceptance::OrderHeld { .. }) => {
                 self.opened(open.order, open.buyer);
@@ -168,11 +162,7 @@ impl Records {
     }
 
     /// Ends valid tickets. Returns the money and the credit that their buyer gets; `None` if no ticket has ended.
-    pub fn end(
-        &mut self,
-        is_named: impl Fn(&TicketRecord) -> bool,
-        terms: ReturnTerms,
-    ) -> Option<(u64, u64)> {
+    pub fn end(&mut self, is_named: impl Fn(&TicketRecord) -> bool, terms: ReturnTerms) -> Option<(u64, u64)> {
         let mut due = None;
         for at in 0..self.tickets.len() {
             let ticket = self.tickets[at];

@@ -65,10 +65,7 @@ fn draw_terms(rng: &Rng, as_credit: bool) -> Option<ReturnTerms> {
         3 => WHOLE,
         _ => rng.below(WHOLE.into()) as u16,
     };
-    Some(ReturnTerms {
-        kept_share,
-        as_credit,
-    })
+    Some(ReturnTerms { kept_share, as_credit })
 }
 
 /// The price of a section's tickets, in cents.

@@ -192,8 +192,7 @@ impl History {
     /// Ends one order as `server/src/leader_tasks/cancelled_events.rs` does.
     fn end_cancelled_order(&mut self) -> Option<()> {
         let mut ledgers = self.world.shards.iter();
-        let (order, buyer, phase) =
-            ledgers.find_map(|ledger| ledger.orders_of_cancelled_events(1).pop())?;
+        let (order, buyer, phase) = ledgers.find_map(|ledger| ledger.orders_of_cancelled_events(1).pop())?;
         let why = CloseReason::Cancelled;
         let command = match phase {
             OrderPhase::Paid => Command::StartRefund { order },

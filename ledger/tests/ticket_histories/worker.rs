@@ -22,11 +22,7 @@ impl History {
             let result = self.provider.call(due, &self.world.rng, &mut self.tally);
             self.in_transit.push((shard, answer(due, result)));
         }
-        if fault < 2
-            && self
-                .send(shard, answer(due, PaymentResult::Unknown))
-                .is_ok()
-        {
+        if fault < 2 && self.send(shard, answer(due, PaymentResult::Unknown)).is_ok() {
             self.tally.count(Kind::AnswerUnknown);
         }
         Some(())
@@ -40,11 +36,7 @@ impl History {
     /// Answers the calls for these orders until none is pending.
     pub fn answer_calls(&mut self, is_wanted: impl Fn(OrderId) -> bool) {
         for _ in 0..100 {
-            let first = |ledger: &Ledger| {
-                ledger
-                    .payments_due_of(1, |order, _, _| is_wanted(order))
-                    .pop()
-            };
+            let first = |ledger: &Ledger| ledger.payments_due_of(1, |order, _, _| is_wanted(order)).pop();
             let Some(due) = self.world.shards.iter().find_map(first) else {
                 return;
             };

@@ -32,22 +32,11 @@ pub fn check(ledgers: &[&Ledger]) {
             Some(u32::from(order.voucher()?.places.among(counted).count()))
         });
         let used = ledger.own_count(EVENT, Counter::Voucher(1));
-        assert!(
-            used >= discounted.sum::<u32>(),
-            "an exchange has freed a promo code"
-        );
-        for order in ledger
-            .orders()
-            .into_iter()
-            .filter(|it| !it.exchanges().is_empty())
-        {
+        assert!(used >= discounted.sum::<u32>(), "an exchange has freed a promo code");
+        for order in ledger.orders().into_iter().filter(|it| !it.exchanges().is_empty()) {
             let totals = Totals::of(&*ledger.postings(order));
             carried += totals.balance(Account::Exchanges);
-            let price = if order.is_paid() {
-                order.amount()
-            } else {
-                Money::ZERO
-            };
+            let price = if order.is_paid() { order.amount() } else { Money::ZERO };
             assert_eq!(-totals.balance(Account::Sales), price.signed(), "{order:?}");
             for link in order.exchanges() {
                 let other = ledgers.iter().find_map(|it| it.order(link.order));

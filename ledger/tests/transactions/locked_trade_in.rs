@@ -13,19 +13,10 @@ const YEAR_MS: u64 = 365 * 86_400_000;
 pub fn disturb_and_commit(mut world: World, exchange: &ExchangeTickets) {
     let (home, event) = (exchange.from.home(), exchange.value.event);
     for command in changes_of_order(exchange) {
-        assert_eq!(
-            world.apply(home, &command),
-            Err(Rejection::Busy),
-            "{command:?}"
-        );
+        assert_eq!(world.apply(home, &command), Err(Rejection::Busy), "{command:?}");
     }
 
-    let mut plan = world
-        .shard(home)
-        .event(event)
-        .expect("installed")
-        .plan
-        .clone();
+    let mut plan = world.shard(home).event(event).expect("installed").plan.clone();
     (plan.version, plan.rules.sale) = (plan.version + 1, Sale::Cancelled);
     let now = world.now;
     for (at, command) in [
@@ -52,16 +43,9 @@ pub fn disturb_and_commit(mut world: World, exchange: &ExchangeTickets) {
     // A restart, a restore and `usher recover` all continue from a snapshot, which has to bring the lock back.
     world.through_a_snapshot();
     let order = exchange.from;
-    assert_eq!(
-        world.apply(home, &Command::StartRefund { order }),
-        Err(Rejection::Busy)
-    );
+    assert_eq!(world.apply(home, &Command::StartRefund { order }), Err(Rejection::Busy));
     world.deliver_some(exchange.order.home(), home, 1);
-    let links = world
-        .shard(home)
-        .order(order)
-        .expect("it stays")
-        .exchanges();
+    let links = world.shard(home).order(order).expect("it stays").exchanges();
     assert_eq!(links.last().map(|link| link.order), Some(exchange.order));
 }
 

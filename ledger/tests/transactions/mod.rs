@@ -28,10 +28,7 @@ fn run(seed: u64) -> Result<BTreeSet<&'static str>, String> {
 fn features_keep_their_guarantees_across_shards() {
     let seeds = seeds::variable("LEDGER_SALES").unwrap_or(SEEDS);
     let committed = (0..seeds).flat_map(|seed| run(seed).unwrap_or_else(|log| panic!("{log}")));
-    assert_eq!(
-        committed.collect::<BTreeSet<_>>(),
-        ledger::step::Step::KINDS.into()
-    );
+    assert_eq!(committed.collect::<BTreeSet<_>>(), ledger::step::Step::KINDS.into());
 }
 
 #[test]

@@ -110,9 +110,7 @@ impl Repair {
                     break;
                 }
             }
-            while (round.waits || self.sale.world.rng.one_in(2)) && self.sale.relay_one().is_some()
-            {
-            }
+            while (round.waits || self.sale.world.rng.one_in(2)) && self.sale.relay_one().is_some() {}
         }
         panic!("the repair does not end");
     }
@@ -150,25 +148,13 @@ impl Repair {
         let is_lost = |shard| self.lost.contains(&shard);
         let (has_order, has_seat) = (!is_lost(ticket.order.home()), !is_lost(ticket.id.shard()));
         self.sale.settle();
-        let found = self
-            .sale
-            .world
-            .shard(ticket.id.shard())
-            .tickets()
-            .get(ticket.id);
+        let found = self.sale.world.shard(ticket.id.shard()).tickets().get(ticket.id);
         let is_valid = found.is_some_and(|it| it.state == TicketState::Valid);
-        let order = self
-            .sale
-            .world
-            .shard(ticket.order.home())
-            .order(ticket.order);
+        let order = self.sale.world.shard(ticket.order.home()).order(ticket.order);
         // A purchase that was under way has bought it from its seller.
         let is_resold = order.is_some_and(|it| !it.is_paid() || it.place_of(ticket.id).is_some());
         if has_order && ticket.seat.is_some() {
-            assert!(
-                !self.is_listed(ticket.order) || is_valid,
-                "{ticket:?} is lost"
-            );
+            assert!(!self.is_listed(ticket.order) || is_valid, "{ticket:?} is lost");
         }
         if has_order || has_seat {
             let is_explained = is_valid || is_resold || self.is_listed(ticket.order);
@@ -184,14 +170,12 @@ impl Repair {
         }
         let valid = self.sale.tickets(TicketState::Valid);
         for Ticket { section, .. } in &valid {
-            let is_reported = self.findings.iter().any(
-                |finding| matches!(finding, Finding::Overbooked { section: it, .. } if it == section),
-            );
+            let is_reported = self
+                .findings
+                .iter()
+                .any(|finding| matches!(finding, Finding::Overbooked { section: it, .. } if it == section));
             let count = valid.iter().filter(|it| it.section == *section).count();
-            assert!(
-                count <= PLACES.into() || is_reported,
-                "{section:?} is oversold"
-            );
+            assert!(count <= PLACES.into() || is_reported, "{section:?} is oversold");
         }
         for payment in self.sale.payments.values() {
             let home = self.sale.world.shard(payment.order.home());
@@ -208,14 +192,9 @@ impl Repair {
                 continue;
             };
             let home = self.sale.world.shard(order.home());
-            let parts = PaymentKind::Part
-                .numbers()
-                .filter_map(|it| home.attempt(*order, it));
+            let parts = PaymentKind::Part.numbers().filter_map(|it| home.attempt(*order, it));
             let mut fees = parts.filter(|it| it.state == AttemptState::Kept);
-            assert!(
-                fees.all(|it| it.amount < Money(999)),
-                "{order} has lost its money"
-            );
+            assert!(fees.all(|it| it.amount < Money(999)), "{order} has lost its money");
         }
     }
 }
@@ -232,10 +211,7 @@ fn run(seed: u64) -> Result<BTreeSet<String>, String> {
         return Ok(repair.seen);
     }
     let log = seeds::report(seed, &repair.sale.world);
-    Err(format!(
-        "{log}\n{:?}, lost {:?}",
-        repair.findings, repair.lost
-    ))
+    Err(format!("{log}\n{:?}, lost {:?}", repair.findings, repair.lost))
 }
 
 #[test]

@@ -11,13 +11,7 @@ use test_ledger::names::EVENT;
 use super::sale::{SHARDS, Sale};
 
 /// Reserves standing places with the promo code.
-fn reserve(
-    sale: &mut Sale,
-    order: OrderId,
-    buyer: BuyerId,
-    count: u8,
-    instead_of: Option<OrderId>,
-) {
+fn reserve(sale: &mut Sale, order: OrderId, buyer: BuyerId, count: u8, instead_of: Option<OrderId>) {
     sale.introduce(Claimant::Person(buyer), order.home());
     let (shard, section) = (SHARDS[2], SectionNo(2));
     let want = Want::Standing { section, count };

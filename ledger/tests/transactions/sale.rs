@@ -78,16 +78,8 @@ impl Scenario for Sale {
             return self.world.apply(shard, command);
         }
         self.prepare(shard, command);
-        let pending: Vec<_> = self
-            .world
-            .shard(shard)
-            .pending_transactions()
-            .cloned()
-            .collect();
-        let before: Vec<TicketId> = self
-            .orders(OrderPhase::Paid)
-            .flat_map(Order::tickets)
-            .collect();
+        let pending: Vec<_> = self.world.shard(shard).pending_transactions().cloned().collect();
+        let before: Vec<TicketId> = self.orders(OrderPhase::Paid).flat_map(Order::tickets).collect();
         let outcome = self.world.apply(shard, command);
         let ledger = &mut self.world.shards[usize::from(shard.0) - 1];
         let decided = pending
@@ -103,12 +95,8 @@ impl Scenario for Sale {
                 Ok(Acceptance::Payment { .. }),
             ) = decision
             {
-                self.returned.extend(
-                    tickets
-                        .iter()
-                        .filter(|it| before.contains(it))
-                        .map(|it| (*it, *holder)),
-                );
+                self.returned
+                    .extend(tickets.iter().filter(|it| before.contains(it)).map(|it| (*it, *holder)));
             }
         }
         if self.world.rng.one_in(10) {
@@ -136,16 +124,11 @@ impl Sale {
         // Two areas that share a pool, and an extra.
         if seed % 4 == 3 {
             let pool = [(0, PLACES.into())];
-            let areas = [
-                (2, Admission, &pool[..]),
-                (2, Admission, &pool),
-                (3, Extra, &[]),
-            ];
-            plan.sections
-                .extend(areas.map(|(shard, kind, pools)| SectionPlan {
-                    area: Some(added(kind, pools)),
-                    ..standing(shard, PLACES.into(), price())
-                }));
+            let areas = [(2, Admission, &pool[..]), (2, Admission, &pool), (3, Extra, &[])];
+            plan.sections.extend(areas.map(|(shard, kind, pools)| SectionPlan {
+                area: Some(added(kind, pools)),
+                ..standing(shard, PLACES.into(), price())
+            }));
         }
         let terms = Some(ReturnTerms {
             kept_share: KEPT_SHARE,
@@ -201,13 +184,7 @@ impl Sale {
         let home = *self.homes.entry(claimant).or_insert(shard);
         for (at, wanted) in [(SHARDS[0], shard), (shard, home)] {
             let claims = vec![(claimant, wanted)];
-            let claimed = self.world.apply(
-                at,
-                &Command::ClaimHomes {
-                    event: EVENT,
-                    claims,
-                },
-            );
+            let claimed = self.world.apply(at, &Command::ClaimHomes { event: EVENT, claims });
             assert_eq!(
                 claimed,
                 Ok(Acceptance::HomesClaimed { homes: vec![home] }),
@@ -237,8 +214,7 @@ impl Sale {
                 self.introduce(Claimant::Person(change.to), shard);
             }
             Command::StartPayment {
-                instrument: Some(card),
-                ..
+                instrument: Some(card), ..
             } => {
                 self.introduce(Claimant::Card(*card), shard);
             }
@@ -250,42 +226,29 @@ impl Sale {
             Command::RefundTickets { tickets, .. } => self.refunded.extend(tickets),
             // A received ticket counts nowhere for a moment while a clerk moves it to another shard (ADR 0106).
             Command::MoveTickets(moved) => {
-                let buyer = self
-                    .world
-                    .shard(shard)
-                    .order(moved.order)
-                    .map(|it| it.buyer);
-                let named = self
-                    .world
-                    .tickets()
-                    .filter(|it| moved.tickets.contains(&it.id));
+                let buyer = self.world.shard(shard).order(moved.order).map(|it| it.buyer);
+                let named = self.world.tickets().filter(|it| moved.tickets.contains(&it.id));
                 let holders = named.map(|ticket| ticket.buyer);
-                self.unlimited
-                    .extend(holders.filter(|it| Some(*it) != buyer));
+                self.unlimited.extend(holders.filter(|it| Some(*it) != buyer));
             }
             Command::ExchangeTickets(exchange) if exchange.event == EVENT => {
                 self.unlimited.insert(exchange.value.buyer);
             }
-            Command::Deliver { from, messages, .. } => {
-                self.record_commits(*from, shard, &messages[0])
-            }
+            Command::Deliver { from, messages, .. } => self.record_commits(*from, shard, &messages[0]),
             _ => {}
         }
     }
 
     /// Records the steps that a message is about to commit.
     fn record_commits(&mut self, from: ShardId, to: ShardId, message: &Message) {
-        let Message::Finish {
-            transaction,
-            committed,
-        } = message
-        else {
+        let Message::Finish { transaction, committed } = message else {
             return;
         };
-        let steps = self.world.shard(to).prepared_steps().filter(|it| {
-            (it.coordinator, it.transaction) == (from, *transaction)
-                && committed.contains(&it.index)
-        });
+        let steps = self
+            .world
+            .shard(to)
+            .prepared_steps()
+            .filter(|it| (it.coordinator, it.transaction) == (from, *transaction) && committed.contains(&it.index));
         for step in steps.map(|it| &it.step) {
             self.committed.insert(step.kind());
             if let (Step::TradeIn(exchange), false) = (step, self.has_lost_entries) {
@@ -295,11 +258,7 @@ impl Sale {
     }
 
     pub fn total(&self, counter: Counter) -> u32 {
-        self.world
-            .shards
-            .iter()
-            .map(|it| it.own_count(EVENT, counter))
-            .sum()
+        self.world.shards.iter().map(|it| it.own_count(EVENT, counter)).sum()
     }
 
     fn check_limits(&self) {
@@ -347,10 +306,7 @@ impl Sale {
             .filter(|it| !self.refunded.contains(&it.id))
         {
             let scans = self.world.shard(ticket.id.shard()).tickets().scans(ticket);
-            assert!(
-                scans.is_empty(),
-                "used, and returned, moved or resold: {ticket:?}"
-            );
+            assert!(scans.is_empty(), "used, and returned, moved or resold: {ticket:?}");
             let returned_by = self.returned.get(&ticket.id);
             assert!(
                 returned_by.is_none_or(|it| *it == ticket.buyer),
@@ -372,15 +328,9 @@ impl Sale {
                 "{person:?} is above the limit"
             );
         }
-        for order in self
-            .orders(OrderPhase::Held)
-            .filter(|it| self.world.now < it.until)
-        {
+        for order in self.orders(OrderPhase::Held).filter(|it| self.world.now < it.until) {
             for (leg, part) in (0..).zip(order.legs.iter()) {
-                let key = LegKey {
-                    order: order.id,
-                    leg,
-                };
+                let key = LegKey { order: order.id, leg };
                 assert!(
                     self.world.shard(part.shard).seats().leg(key).is_some(),
                     "{key:?} has lost its seats"

@@ -71,15 +71,11 @@ impl Sale {
         } else {
             due.reference.clone()
         };
-        let is_declined = due.step == PaymentStep::Authorize
-            && self.world.rng.one_in(6)
-            && !self.payments.contains_key(&reference);
+        let is_declined =
+            due.step == PaymentStep::Authorize && self.world.rng.one_in(6) && !self.payments.contains_key(&reference);
         if is_declined {
             let reason = "declined".into();
-            return self.attempt(
-                due.order.home(),
-                answer(&due, PaymentResult::Refused { reason }),
-            );
+            return self.attempt(due.order.home(), answer(&due, PaymentResult::Refused { reason }));
         }
         match due.step {
             PaymentStep::Authorize | PaymentStep::Capture => {
@@ -97,10 +93,7 @@ impl Sale {
             PaymentStep::Refund if due.has_parts => {}
             PaymentStep::Cancel | PaymentStep::Refund => drop(self.payments.remove(&reference)),
         }
-        self.attempt(
-            due.order.home(),
-            answer(&due, PaymentResult::Done { reference }),
-        )
+        self.attempt(due.order.home(), answer(&due, PaymentResult::Done { reference }))
     }
 
     /// Long enough for the home shard to request missing legs, and sometimes for transactions to time out.

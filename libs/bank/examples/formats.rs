@@ -34,10 +34,7 @@ fn main() -> Result<(), String> {
     };
     let file = std::fs::read(path).map_err(|error| error.to_string())?;
     for statement in bank::read_statements(&file).map_err(|error| error.to_string())? {
-        println!(
-            "account\t{}\tpending\t{}",
-            statement.account, statement.pending
-        );
+        println!("account\t{}\tpending\t{}", statement.account, statement.pending);
         for it in statement.entries {
             let (amount, iban) = (it.amount.0, it.iban.as_ref().map_or("", bank::Iban::as_str));
             let (date, currency, reversal) = (it.date, it.currency, it.is_reversal);

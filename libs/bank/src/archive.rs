@@ -11,32 +11,20 @@ use crate::statement::{Budget, Statement, StatementError, damaged};
 const START_BYTES: u64 = 16;
 
 /// Returns `false` for a workbook. Files of other kinds, such as the statements as PDF, are left out.
-pub(crate) fn read(
-    file: &[u8],
-    budget: &mut Budget,
-    all: &mut Vec<Statement>,
-) -> Result<bool, StatementError> {
+pub(crate) fn read(file: &[u8], budget: &mut Budget, all: &mut Vec<Statement>) -> Result<bool, StatementError> {
     let mut archive = open_archive(file)?;
     let of_workbooks = ["[Content_Types].xml", "mimetype"];
-    if of_workbooks
-        .iter()
-        .any(|name| archive.index_for_name(name).is_some())
-    {
+    if of_workbooks.iter().any(|name| archive.index_for_name(name).is_some()) {
         return Ok(false);
     }
     for index in 0..archive.len() {
-        let Some(size) = xml_size(archive.by_index(index).map_err(damaged)?).map_err(damaged)?
-        else {
+        let Some(size) = xml_size(archive.by_index(index).map_err(damaged)?).map_err(damaged)? else {
             continue;
         };
         let mut part = archive.by_index(index).map_err(damaged)?;
         let mut bytes = vec![0; size];
         part.read_exact(&mut bytes).map_err(damaged)?;
-        camt::read(
-            Source::open(&bytes)?.text().unwrap_or_default(),
-            budget,
-            all,
-        )?;
+        camt::read(Source::open(&bytes)?.text().unwrap_or_default(), budget, all)?;
     }
     Ok(true)
 }

@@ -6,8 +6,7 @@ use spreadsheets::{ITEM_BYTES_MAX, ReadError, Xml, at_most};
 
 use crate::Iban;
 use crate::statement::{
-    Amount, Budget, Entry, Statement, StatementError, TEXT_BYTES_MAX, TEXT_CHARS_MAX, add, damaged,
-    invalid, shortened,
+    Amount, Budget, Entry, Statement, StatementError, TEXT_BYTES_MAX, TEXT_CHARS_MAX, add, damaged, invalid, shortened,
 };
 
 const STATEMENT: &str = "/BkToCstmrStmt/Stmt";
@@ -56,11 +55,7 @@ struct Reader {
 }
 
 /// Adds the statements of a document. Other messages have none.
-pub(crate) fn read(
-    xml: &str,
-    budget: &mut Budget,
-    all: &mut Vec<Statement>,
-) -> Result<(), StatementError> {
+pub(crate) fn read(xml: &str, budget: &mut Budget, all: &mut Vec<Statement>) -> Result<(), StatementError> {
     let mut events = Xml::new(xml.as_bytes());
     let (mut path, mut text, mut currency) = (String::new(), String::new(), String::new());
     let mut reader = Reader::default();
@@ -109,9 +104,7 @@ fn unreadable(error: ReadError) -> StatementError {
 
 fn currency_of(tag: &BytesStart<'_>) -> Result<String, StatementError> {
     let attribute = tag.try_get_attribute("Ccy").map_err(damaged)?;
-    Ok(attribute.map_or(String::new(), |it| {
-        it.value.chars().take(CURRENCY_CHARS_MAX).collect()
-    }))
+    Ok(attribute.map_or(String::new(), |it| it.value.chars().take(CURRENCY_CHARS_MAX).collect()))
 }
 
 /// Only characters and the five entities of XML itself.
@@ -140,13 +133,7 @@ impl Reader {
     }
 
     /// Handles the end of an element. `path` begins below the statement.
-    fn end(
-        &mut self,
-        path: &str,
-        text: String,
-        currency: &str,
-        budget: &mut Budget,
-    ) -> Result<(), StatementError> {
+    fn end(&mut self, path: &str, text: String, currency: &str, budget: &mut Budget) -> Result<(), StatementError> {
         let entry = &mut self.entry;
         match path {
             "/Acct/Id/IBAN" | "/Acct/Id/Othr/Id" => self.statement.account = text,
@@ -161,9 +148,7 @@ impl Reader {
                 budget.take()?;
                 entry.text_bytes += self.transaction.text_bytes();
                 at_most("bytes of text", entry.text_bytes, TEXT_BYTES_MAX)?;
-                entry
-                    .transactions
-                    .push(std::mem::take(&mut self.transaction));
+                entry.transactions.push(std::mem::take(&mut self.transaction));
             }
             "/Ntry" => {
                 if entry.transactions.is_empty() {
@@ -172,10 +157,7 @@ impl Reader {
                 self.count += 1;
                 std::mem::take(entry).add_to(&mut self.statement, self.count, budget)?;
             }
-            _ => match (
-                path.strip_prefix("/Ntry/NtryDtls/TxDtls/"),
-                path.strip_prefix("/Ntry/"),
-            ) {
+            _ => match (path.strip_prefix("/Ntry/NtryDtls/TxDtls/"), path.strip_prefix("/Ntry/")) {
                 (Some(field), _) => self.transaction.set(field, text, currency),
                 (None, Some(field)) => entry.own.set(field, text, currency),
                 (None, None) => {}
@@ -243,17 +225,11 @@ impl Part {
         if (amount.0 < 0) != is_reversal {
             parties.reverse();
         }
-        let is_other =
-            |(name, iban): &&(String, String)| iban != account && name.len() + iban.len() > 0;
-        let party = parties
-            .into_iter()
-            .take(1 + usize::from(is_reversal))
-            .find(is_other);
+        let is_other = |(name, iban): &&(String, String)| iban != account && name.len() + iban.len() > 0;
+        let party = parties.into_iter().take(1 + usize::from(is_reversal)).find(is_other);
         let (name, iban) = party.cloned().unwrap_or_default();
         let mut texts = [&self.text, &self.note, &entry.text].into_iter();
-        let text = texts
-            .find(|it| !it.trim().is_empty())
-            .map_or("", String::as_str);
+        let text = texts.find(|it| !it.trim().is_empty()).map_or("", String::as_str);
         let bank_id = if self.bank_id.is_empty() {
             &entry.bank_id
         } else {
@@ -273,12 +249,7 @@ impl Part {
 }
 
 impl RawEntry {
-    fn add_to(
-        self,
-        statement: &mut Statement,
-        number: u64,
-        budget: &mut Budget,
-    ) -> Result<(), StatementError> {
+    fn add_to(self, statement: &mut Statement, number: u64, budget: &mut Budget) -> Result<(), StatementError> {
         let wrong = |what, value: &str| invalid("entry", number, what, value);
         let (own, transactions) = (&self.own, &self.transactions);
         match self.status.as_str() {
@@ -301,8 +272,7 @@ impl RawEntry {
         }
         let mut entry = Entry {
             date: day.ok_or_else(|| wrong("date", date))?,
-            amount: amount
-                .ok_or_else(|| wrong("amount", &format!("{} {}", own.amount, own.direction)))?,
+            amount: amount.ok_or_else(|| wrong("amount", &format!("{} {}", own.amount, own.direction)))?,
             currency: own.currency.clone(),
             is_reversal: own.is_reversal,
             bank_id: shortened(&own.bank_id, 70),
@@ -310,10 +280,7 @@ impl RawEntry {
             ..Entry::default()
         };
         let amounts = transactions.iter();
-        let amounts = amounts.map(|it| {
-            it.signed_amount(own)
-                .filter(|_| it.currency == own.currency)
-        });
+        let amounts = amounts.map(|it| it.signed_amount(own).filter(|_| it.currency == own.currency));
         let amounts = amounts.collect::<Option<Vec<Amount>>>().unwrap_or_default();
         let sum: i128 = amounts.iter().map(|it| i128::from(it.0)).sum();
         let (account, entries) = (&statement.account, &mut statement.entries);
@@ -339,9 +306,7 @@ impl RawEntry {
             }
             // A batch that does not add up stays one entry, without a payer.
             _ => {
-                transactions
-                    .iter()
-                    .for_each(|it| append(&mut entry.text, &it.text));
+                transactions.iter().for_each(|it| append(&mut entry.text, &it.text));
                 entry.text = shortened(&entry.text, TEXT_CHARS_MAX);
                 entries.push(budget.keep(entry)?);
             }
@@ -370,15 +335,9 @@ mod tests {
             read(&xml, &mut budget, &mut Vec::new())
         };
         let batch = |amounts: &[u8]| {
-            let part = |amount| {
-                format!(
-                    r#"<TxDtls><Amt Ccy="EUR">{amount}</Amt><RmtInf><Ustrd>ab</Ustrd></RmtInf></TxDtls>"#
-                )
-            };
-            format!(
-                "<NtryDtls>{}</NtryDtls>",
-                String::from_iter(amounts.iter().map(part))
-            )
+            let part =
+                |amount| format!(r#"<TxDtls><Amt Ccy="EUR">{amount}</Amt><RmtInf><Ustrd>ab</Ustrd></RmtInf></TxDtls>"#);
+            format!("<NtryDtls>{}</NtryDtls>", String::from_iter(amounts.iter().map(part)))
         };
         let too_large = Err(StatementError::TooLarge {
             what: "bytes of text".to_owned(),
@@ -392,12 +351,7 @@ mod tests {
         let mut reader = Reader::default();
         reader.entry.text_bytes = TEXT_BYTES_MAX - 1;
         reader.transaction.creditor.0 = "ab".to_owned();
-        let ended = reader.end(
-            "/Ntry/NtryDtls/TxDtls",
-            String::new(),
-            "",
-            &mut Budget::default(),
-        );
+        let ended = reader.end("/Ntry/NtryDtls/TxDtls", String::new(), "", &mut Budget::default());
         assert_eq!(ended, too_large);
     }
 }

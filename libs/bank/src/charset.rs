@@ -66,9 +66,7 @@ fn spelling(before: char, letter: char) -> Option<String> {
         '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{feff}' => "",
         'υ' if "αεοΑΕΟ".contains(before) => "u",
         _ if small.is_alphanumeric() => {
-            let mut pairs = [LATIN, GREEK, CYRILLIC]
-                .into_iter()
-                .flat_map(str::split_whitespace);
+            let mut pairs = [LATIN, GREEK, CYRILLIC].into_iter().flat_map(str::split_whitespace);
             pairs.find_map(|pair| pair.strip_prefix(small))?
         }
         _ => ".",

@@ -130,10 +130,7 @@ pub(crate) fn is_listed(list: &str, key: &str) -> bool {
 /// Small letters without accents, and the currency that the text names.
 pub(crate) fn key(text: &str) -> (String, Option<String>) {
     let text: String = text.chars().take(60).collect();
-    let text = text
-        .replace('€', " eur ")
-        .replace('£', " gbp ")
-        .to_lowercase();
+    let text = text.replace('€', " eur ").replace('£', " gbp ").to_lowercase();
     let (mut key, mut currency) = (String::new(), None);
     for word in text.split(|it: char| !it.is_alphabetic()) {
         match word {

@@ -36,14 +36,10 @@ pub(crate) fn date_order(cells: &[&str], latest: Option<Date>) -> DateOrder {
     // No country puts the month first and separates it with a point.
     let has_points = cells.iter().any(|it| it.contains('.'));
     let is_better = |order: &DateOrder| {
-        range(*order)
-            .zip(latest)
-            .is_some_and(|((from, to), latest)| {
-                let is_plausible = to <= latest && (latest - from).get_days() < PLAUSIBLE_DAYS;
-                is_plausible
-                    && (from > oldest || newest > latest)
-                    && !(has_points && *order == DateOrder::MonthFirst)
-            })
+        range(*order).zip(latest).is_some_and(|((from, to), latest)| {
+            let is_plausible = to <= latest && (latest - from).get_days() < PLAUSIBLE_DAYS;
+            is_plausible && (from > oldest || newest > latest) && !(has_points && *order == DateOrder::MonthFirst)
+        })
     };
     others.find(is_better).unwrap_or_default()
 }
@@ -67,8 +63,7 @@ pub(crate) fn possible_marks(layout: &Layout, reader: &Reader<'_>) -> BTreeSet<S
     }
     let rows = dated(layout, reader);
     let is_word = |cell: &str| {
-        cell.chars().count() <= MARK_CHARS_MAX
-            && !cell.contains(|it: char| it.is_ascii_digit() || it == ' ')
+        cell.chars().count() <= MARK_CHARS_MAX && !cell.contains(|it: char| it.is_ascii_digit() || it == ' ')
     };
     for at in (0..layout.headings.len()).filter(|at| !reader.header.is_read(*at)) {
         let cells = rows.iter().map(|(row, _)| row.text(at));
@@ -89,11 +84,7 @@ pub(crate) fn possible_marks(layout: &Layout, reader: &Reader<'_>) -> BTreeSet<S
 fn label(at: usize, cell: &str) -> String {
     let digits = cell.bytes().filter(u8::is_ascii_digit).count();
     let is_number = digits > LABEL_DIGITS_MAX || decimal_point(cell).is_some() && is_amount(cell);
-    let value = if is_number {
-        String::new()
-    } else {
-        Mapping::key(cell)
-    };
+    let value = if is_number { String::new() } else { Mapping::key(cell) };
     let mix = |hash: u32, byte: u8| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
     let hash = value.bytes().fold(0x811c_9dc5, mix);
     format!("{}:{:04x}", at + 1, (hash >> 16) ^ (hash & 0xffff))
@@ -109,15 +100,9 @@ impl Labels {
     /// Whether confirmed files had only a few values in this column, and this one has another.
     pub fn has_new(&self, mapping: &Mapping) -> bool {
         let start = format!("{}:", self.at + 1);
-        let confirmed = mapping
-            .directions
-            .keys()
-            .filter(|it| it.starts_with(&start));
+        let confirmed = mapping.directions.keys().filter(|it| it.starts_with(&start));
         (1..=LABELS_MAX).contains(&confirmed.count())
-            && self
-                .lines
-                .keys()
-                .any(|it| !mapping.directions.contains_key(it))
+            && self.lines.keys().any(|it| !mapping.directions.contains_key(it))
     }
 }
 
@@ -145,11 +130,7 @@ pub(crate) fn unread_labels(layout: &Layout, reader: &Reader<'_>) -> Vec<Labels>
 
 /// The line of the first transaction that may be an unsigned debit, because earlier files had a usual word for money in where it has
 /// an unconfirmed value. That value can be empty, or too long for [`possible_marks`].
-pub(crate) fn unmarked_line(
-    layout: &Layout,
-    reader: &Reader<'_>,
-    mapping: &Mapping,
-) -> Option<u64> {
+pub(crate) fn unmarked_line(layout: &Layout, reader: &Reader<'_>, mapping: &Mapping) -> Option<u64> {
     let is_credit = |cell: &str| is_out(cell) == Some(false);
     if reader.has_direction() || !mapping.directions.keys().any(|it| is_credit(it)) {
         return None;
@@ -158,18 +139,14 @@ pub(crate) fn unmarked_line(
     rows.retain(|(row, _)| matches!(reader.kind(*row), Ok(Kind::Booked(_))));
     let mut unread = (0..layout.headings.len()).filter(|at| !reader.header.is_read(*at));
     let column = unread.find(|at| rows.iter().any(|(row, _)| is_credit(row.text(*at))));
-    let is_marked =
-        |row: Row<'_>| column.is_some_and(|at| mapping.is_out(row.text(at)) == Some(false));
+    let is_marked = |row: Row<'_>| column.is_some_and(|at| mapping.is_out(row.text(at)) == Some(false));
     let (row, _) = rows.into_iter().find(|(row, _)| !is_marked(*row))?;
     Some(row.line)
 }
 
 /// The line and the mark of the first transaction that is read as money in, although an unread column of usual marks
 /// calls it a debit. If another such debit is read as money out, the signs decide, and this one is a correction.
-pub(crate) fn unsigned_debit<'a>(
-    layout: &'a Layout,
-    reader: &Reader<'_>,
-) -> Option<(u64, &'a str)> {
+pub(crate) fn unsigned_debit<'a>(layout: &'a Layout, reader: &Reader<'_>) -> Option<(u64, &'a str)> {
     if reader.header.best(Column::Direction).is_some() {
         return None;
     }
@@ -184,9 +161,7 @@ pub(crate) fn unsigned_debit<'a>(
         let has_marks = cells.clone().all(|it| it.is_empty() || is_out(it).is_some())
             // Some banks write a dash into every empty cell.
             && cells.clone().any(|it| !matches!(it, "" | "-"));
-        let mut debits = rows
-            .iter()
-            .filter(|(row, _)| is_out(row.text(at)) == Some(true));
+        let mut debits = rows.iter().filter(|(row, _)| is_out(row.text(at)) == Some(true));
         if has_marks
             && debits.clone().all(|(_, amount)| *amount >= 0)
             && let Some((row, _)) = debits.find(|(_, amount)| *amount > 0)
@@ -246,27 +221,16 @@ pub(crate) fn is_doubtful(layout: &Layout, reader: &Reader<'_>, latest: Option<D
     let has_direction = reader.has_direction();
     let is_open = |at: usize| {
         let is_money = |it| is_amount(it) && decimal_point(it).is_some();
-        let is_harmless = cells(at)
-            .all(|it| is_date(it) || is_money(it) || Iban::parse(it).is_some())
+        let is_harmless = cells(at).all(|it| is_date(it) || is_money(it) || Iban::parse(it).is_some())
             || cells(at).any(|it| !ids_in(it).is_empty());
         !has_direction && !is_harmless || cells(at).any(|it| is_booked(it) == Some(false))
     };
     let mut unread = (0..layout.headings.len()).filter(|at| !reader.header.is_known(*at));
     // Under `Info`, banks write any remark.
-    let is_remark = |at: usize| {
-        layout
-            .headings
-            .get(at)
-            .is_some_and(|it| letters(it) == "info")
-    };
-    let mut statuses = reader
-        .header
-        .all(Column::Status)
-        .filter(|at| !is_remark(*at));
+    let is_remark = |at: usize| layout.headings.get(at).is_some_and(|it| letters(it) == "info");
+    let mut statuses = reader.header.all(Column::Status).filter(|at| !is_remark(*at));
     let dates = Vec::from_iter(rows.iter().map(|(row, _)| reader.cell(*row, Column::Date)));
-    let is_day_first = dates
-        .iter()
-        .all(|it| date(it, DateOrder::DayFirst).is_some());
+    let is_day_first = dates.iter().all(|it| date(it, DateOrder::DayFirst).is_some());
     unread.any(is_open)
         || statuses.any(|at| cells(at).any(|it| is_booked(it).is_none()))
         || is_day_first && date_order(&dates, latest) != DateOrder::DayFirst

@@ -26,9 +26,7 @@ impl Payment<'_> {
     pub fn qr_text(&self) -> Option<String> {
         let (bic, holder, iban, reference) = (self.bic, self.holder, self.iban, self.reference);
         let (euros, cents) = (self.amount / 100, self.amount % 100);
-        let text = format!(
-            "BCD\n002\n1\nSCT\n{bic}\n{holder}\n{iban}\nEUR{euros}.{cents:02}\n\n{reference}"
-        );
+        let text = format!("BCD\n002\n1\nSCT\n{bic}\n{holder}\n{iban}\nEUR{euros}.{cents:02}\n\n{reference}");
         let is_reachable = match Zone::of(iban.as_str()) {
             Zone::Eea => true,
             Zone::BeyondEea => !bic.is_empty(),

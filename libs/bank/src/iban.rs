@@ -87,10 +87,7 @@ mod tests {
             assert_eq!(Iban::parse(wrong), None, "{wrong}");
         }
         assert_eq!(parse_bic("coba de ff xxx").unwrap(), "COBADEFFXXX");
-        assert_eq!(
-            (parse_bic("COBADEFFX"), parse_bic("COBA12FF")),
-            (None, None)
-        );
+        assert_eq!((parse_bic("COBADEFFX"), parse_bic("COBA12FF")), (None, None));
     }
 
     /// All have correct check digits.

@@ -71,8 +71,7 @@ fn with_whole_dates(sheet: Sheet) -> Sheet {
     for row in sheet.rows() {
         let date = split_date(row, at);
         let cells = row.cells().take(COLUMNS_MAX).enumerate();
-        let cells =
-            cells.map(|(column, cell)| date.as_deref().filter(|_| column == at).unwrap_or(cell));
+        let cells = cells.map(|(column, cell)| date.as_deref().filter(|_| column == at).unwrap_or(cell));
         joined.push(row.line as u32, cells);
     }
     joined
@@ -92,8 +91,7 @@ fn locate(sheet: &Sheet) -> Option<(Option<u64>, u64)> {
     let is_text = |cell: &str| !is_date(cell) && !is_amount(cell);
     // Headings fill about as many cells as a transaction, which titles and continued texts do not.
     let is_header = |row: &Row<'_>| {
-        row.filled().len() >= usual.saturating_sub(1).max(3)
-            && row.filled().take(COLUMNS_MAX).all(is_text)
+        row.filled().len() >= usual.saturating_sub(1).max(3) && row.filled().take(COLUMNS_MAX).all(is_text)
     };
     let above = sheet.rows().take(SAMPLE_ROWS);
     let headers = above.take_while(|row| row.line < last).filter(is_header);

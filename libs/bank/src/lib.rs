@@ -25,8 +25,5 @@ pub use mapping::{DateOrder, Mapping};
 pub use overview::{Overview, Sample};
 pub use pain::{CreditTransfer, Debtor, Obstacle, PostalAddress, TransferFile};
 pub use reference::{Reference, transfer_in, transfer_mark};
-pub use statement::{
-    Amount, ENTRIES_MAX, Entry, Statement, StatementError, StatementFile, read_statements,
-    shortened,
-};
+pub use statement::{Amount, ENTRIES_MAX, Entry, Statement, StatementError, StatementFile, read_statements, shortened};
 pub use table::{Reading, Tables};

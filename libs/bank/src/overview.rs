@@ -42,10 +42,7 @@ pub struct Sample {
 
 pub(crate) fn overview(layout: &Layout, mut mapping: Mapping) -> Overview {
     let reader = Reader::new(layout, &mapping, None);
-    let rows = layout
-        .body()
-        .take(ENTRIES_MAX)
-        .map(|row| (row, reader.kind(row)));
+    let rows = layout.body().take(ENTRIES_MAX).map(|row| (row, reader.kind(row)));
     let rows: Vec<(Row<'_>, Option<bool>)> = rows
         .filter_map(|(row, kind)| match kind {
             Ok(Kind::Booked(amount)) => Some((row, Some(amount.0 < 0))),
@@ -78,9 +75,7 @@ pub(crate) fn overview(layout: &Layout, mut mapping: Mapping) -> Overview {
     }
     let values = |column, meaning: fn(&Mapping, &str) -> Option<bool>| {
         let (positions, mut found) = (mapping.positions(column), BTreeMap::new());
-        let dated = rows
-            .iter()
-            .filter(|it| is_date(reader.cell(it.0, Column::Date)));
+        let dated = rows.iter().filter(|it| is_date(reader.cell(it.0, Column::Date)));
         for cell in dated.flat_map(|(row, _)| positions.iter().map(|at| row.text(*at))) {
             // The sign decides about a row without a mark.
             let is_needed = !cell.is_empty() || column == Column::Direction && !reader.has_signs;

@@ -67,10 +67,7 @@ fn euros(cents: u64) -> String {
 impl Debtor<'_> {
     /// `None` if a file can have a transfer of `cents` to this name and IBAN.
     pub fn obstacle(&self, name: &str, iban: &str, cents: u64) -> Option<Obstacle> {
-        let has_address = self
-            .address
-            .as_ref()
-            .is_some_and(PostalAddress::is_complete);
+        let has_address = self.address.as_ref().is_some_and(PostalAddress::is_complete);
         if [self.iban, iban].map(Zone::of).contains(&Zone::OutsideSepa) {
             Some(Obstacle::OutsideSepa)
         } else if !Iban::parse(iban).is_some_and(|it| it.fits_country()) {
@@ -94,8 +91,7 @@ impl Debtor<'_> {
 
 impl PostalAddress<'_> {
     fn is_complete(&self) -> bool {
-        let is_code =
-            self.country.len() == 2 && self.country.bytes().all(|it| it.is_ascii_uppercase());
+        let is_code = self.country.len() == 2 && self.country.bytes().all(|it| it.is_ascii_uppercase());
         is_code && is_convertible(self.street) && is_convertible(self.town)
     }
 
@@ -108,9 +104,7 @@ impl PostalAddress<'_> {
             ("Ctry", convert(self.country, 2)),
         ];
         let filled = elements.iter().filter(|(_, text)| !text.is_empty());
-        let filled: Vec<String> = filled
-            .map(|(name, text)| format!("<{name}>{text}</{name}>"))
-            .collect();
+        let filled: Vec<String> = filled.map(|(name, text)| format!("<{name}>{text}</{name}>")).collect();
         format!("<PstlAdr>{}</PstlAdr>", filled.concat())
     }
 }
@@ -123,25 +117,15 @@ impl TransferFile<'_> {
             convert(debtor.holder, 70),
             convert(debtor.iban, 34),
         );
-        let sum = euros(
-            self.transfers
-                .iter()
-                .fold(0, |sum, it| it.cents.saturating_add(sum)),
-        );
-        let totals = format!(
-            "<NbOfTxs>{}</NbOfTxs><CtrlSum>{sum}</CtrlSum>",
-            self.transfers.len()
-        );
+        let sum = euros(self.transfers.iter().fold(0, |sum, it| it.cents.saturating_add(sum)));
+        let totals = format!("<NbOfTxs>{}</NbOfTxs><CtrlSum>{sum}</CtrlSum>", self.transfers.len());
         let created = self.created_at.strftime("%Y-%m-%dT%H:%M:%SZ");
         let day = self.created_at.to_zoned_datetime(TimeZone::UTC).date();
         let agent = match debtor.bic {
             "" => "<Othr><Id>NOTPROVIDED</Id></Othr>".to_owned(),
             bic => format!("<BICFI>{}</BICFI>", convert(bic, 11)),
         };
-        let needs_address = self
-            .transfers
-            .iter()
-            .any(|it| debtor.needs_address(&it.iban));
+        let needs_address = self.transfers.iter().any(|it| debtor.needs_address(&it.iban));
         let address = debtor.address.as_ref().filter(|_| needs_address);
         let address = address.map_or(String::new(), PostalAddress::to_xml);
         let transfers: String = self.transfers.iter().map(CreditTransfer::to_xml).collect();
@@ -213,12 +197,7 @@ mod tests {
             (GERMAN, Some("東京"), SWISS, Some(AddressMissing)),
             (GERMAN, Some("Köln"), SWISS, None),
             (GERMAN, Some("Köln"), TURKISH, Some(OutsideSepa)),
-            (
-                GERMAN,
-                Some("Köln"),
-                "FO6264600001631634",
-                Some(OutsideSepa),
-            ),
+            (GERMAN, Some("Köln"), "FO6264600001631634", Some(OutsideSepa)),
             (TURKISH, Some("Köln"), GERMAN, Some(OutsideSepa)),
         ] {
             let found = debtor(from, town).obstacle("Ann", to, CENTS_MAX);

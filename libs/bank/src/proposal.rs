@@ -10,17 +10,15 @@ use crate::doubts::date_order;
 use crate::layout::Layout;
 use crate::mapping::Mapping;
 use crate::rows::ids_in;
-use crate::values::{
-    currency_in, decimal_point, iban_in, is_amount, is_booked, is_date, is_out, letters, signed,
-};
+use crate::values::{currency_in, decimal_point, iban_in, is_amount, is_booked, is_date, is_out, letters, signed};
 
 /// Parts of headings.
-const DEBIT_STEMS: &str = "debit debet belast withdraw uscit cargo soll ausgang paidout moneyout outflow uttag utfra расход дебет";
-const CREDIT_STEMS: &str = "credit kredit gutschr deposit entrat abono haben eingang paidin moneyin inflow insatt innpa приход кредит";
-const AMOUNT_STEMS: &str =
-    "amount betrag bedrag montant import belop belob kwota castka summa valor osszeg сум";
-const OTHER_NUMBER_STEMS: &str =
-    "saldo sold balance kontostand fee gebuhr frais orig kurs rate egyenleg остат салдо";
+const DEBIT_STEMS: &str =
+    "debit debet belast withdraw uscit cargo soll ausgang paidout moneyout outflow uttag utfra расход дебет";
+const CREDIT_STEMS: &str =
+    "credit kredit gutschr deposit entrat abono haben eingang paidin moneyin inflow insatt innpa приход кредит";
+const AMOUNT_STEMS: &str = "amount betrag bedrag montant import belop belob kwota castka summa valor osszeg сум";
+const OTHER_NUMBER_STEMS: &str = "saldo sold balance kontostand fee gebuhr frais orig kurs rate egyenleg остат салдо";
 const NAME_STEMS: &str = "name naam nom navn namn payer counterpart partner auftraggeber";
 
 /// What the first transactions have in one column.
@@ -49,10 +47,7 @@ impl Content<'_> {
 
     /// Whether it can hold marks, and not free text.
     fn has_few_values(&self) -> bool {
-        BTreeSet::from_iter(self.filled()).len() <= 8
-            && self
-                .filled()
-                .all(|it| it.len() < 30 && ids_in(it).is_empty())
+        BTreeSet::from_iter(self.filled()).len() <= 8 && self.filled().all(|it| it.len() < 30 && ids_in(it).is_empty())
     }
 
     fn is_named(&self, stems: &str) -> bool {
@@ -69,9 +64,7 @@ impl Content<'_> {
 
     fn amounts(&self) -> impl Iterator<Item = i64> {
         let point = self.filled().find_map(decimal_point).or(Some(','));
-        self.cells
-            .iter()
-            .map(move |it| signed(it, point).unwrap_or(0))
+        self.cells.iter().map(move |it| signed(it, point).unwrap_or(0))
     }
 
     /// Whether the content allows what a known heading says.
@@ -115,24 +108,13 @@ impl Proposal<'_> {
 
     fn add_known(&mut self, header: &Header, own: Option<&Iban>) {
         for (column, at) in header.ranked() {
-            let meaning = if column == Column::Name {
-                Column::Payer
-            } else {
-                column
-            };
+            let meaning = if column == Column::Name { Column::Payer } else { column };
             let is_free = column == Column::Text || !self.has(meaning);
             // An export of several accounts has to be refused, so its column keeps that meaning.
             let has_own = |it: &Content<'_>| {
-                column == Column::OwnAccount
-                    && own.is_some()
-                    && it.filled().any(|it| iban_in(it).as_ref() == own)
+                column == Column::OwnAccount && own.is_some() && it.filled().any(|it| iban_in(it).as_ref() == own)
             };
-            if is_free
-                && self
-                    .contents
-                    .get(at)
-                    .is_some_and(|it| it.fits(column) || has_own(it))
-            {
+            if is_free && self.contents.get(at).is_some_and(|it| it.fits(column) || has_own(it)) {
                 self.mapping.columns.entry(at).or_insert(meaning);
             }
         }
@@ -143,11 +125,7 @@ impl Proposal<'_> {
         let numbers = self.unused(|it| it.has_amounts() && it.amounts().any(|it| it != 0));
         let amounts = |at: usize| self.contents[at].amounts();
         let mut pairs = numbers.windows(2).map(|it| [it[0], it[1]]);
-        let mut pair = pairs.find(|[a, b]| {
-            amounts(*a)
-                .zip(amounts(*b))
-                .all(|(a, b)| (a == 0) != (b == 0))
-        })?;
+        let mut pair = pairs.find(|[a, b]| amounts(*a).zip(amounts(*b)).all(|(a, b)| (a == 0) != (b == 0)))?;
         if amounts(pair[1]).any(|it| it < 0) {
             pair.reverse();
         }
@@ -158,33 +136,22 @@ impl Proposal<'_> {
         use Column::{Amount, Credit, Debit};
         if !self.has(Amount) {
             for (column, stems) in [(Debit, DEBIT_STEMS), (Credit, CREDIT_STEMS)] {
-                self.fill(column, |it| {
-                    it.is_named(stems) && (it.is_empty() || it.has_amounts())
-                });
+                self.fill(column, |it| it.is_named(stems) && (it.is_empty() || it.has_amounts()));
             }
         }
         if self.has(Credit) && (self.has(Debit) || !self.has(Amount)) {
             self.fill(Debit, |it| {
-                it.has_amounts()
-                    && it.amounts().any(|it| it == 0)
-                    && (it.has_decimals() || it.is_named(DEBIT_STEMS))
+                it.has_amounts() && it.amounts().any(|it| it == 0) && (it.has_decimals() || it.is_named(DEBIT_STEMS))
             });
             self.mapping.columns.retain(|_, it| *it != Amount);
             return;
         }
-        self.mapping
-            .columns
-            .retain(|_, it| !matches!(it, Credit | Debit));
+        self.mapping.columns.retain(|_, it| !matches!(it, Credit | Debit));
         self.fill(Amount, |it| it.has_amounts() && it.is_named(AMOUNT_STEMS));
         if let Some(pair) = self.complementary().filter(|_| !self.has(Amount)) {
-            return self
-                .mapping
-                .columns
-                .extend(pair.into_iter().zip([Debit, Credit]));
+            return self.mapping.columns.extend(pair.into_iter().zip([Debit, Credit]));
         }
-        self.fill(Amount, |it| {
-            it.has_amounts() && it.amounts().any(|it| it < 0)
-        });
+        self.fill(Amount, |it| it.has_amounts() && it.amounts().any(|it| it < 0));
         self.fill(Amount, |it| it.has_amounts() && it.has_decimals());
         self.fill(Amount, |it| it.has_amounts() && !it.is_mostly(is_date));
     }
@@ -194,9 +161,8 @@ impl Proposal<'_> {
         let is_unsigned = |at: &usize| self.contents[*at].amounts().all(|it| it >= 0);
         if amount.first().is_some_and(is_unsigned) {
             // A column with a known heading can have the marks too.
-            let has_marks = |it: &Content<'_>| {
-                !it.is_empty() && !it.has_only_credits && it.filled().all(|it| is_out(it).is_some())
-            };
+            let has_marks =
+                |it: &Content<'_>| !it.is_empty() && !it.has_only_credits && it.filled().all(|it| is_out(it).is_some());
             if let Some(at) = self.contents.iter().position(has_marks)
                 && !self.has(Column::Direction)
             {
@@ -206,14 +172,11 @@ impl Proposal<'_> {
                 it.is_named(DEBIT_STEMS) && it.is_named(CREDIT_STEMS)
             });
             self.fill(Column::Direction, |it| {
-                it.has_few_values()
-                    && !it.has_only_credits
-                    && it.filled().any(|it| is_out(it).is_some())
+                it.has_few_values() && !it.has_only_credits && it.filled().any(|it| is_out(it).is_some())
             });
             // Two single letters are marks in any language.
             self.fill(Column::Direction, |it| {
-                let is_letter =
-                    |it: &str| it.chars().count() == 1 && it.starts_with(char::is_alphabetic);
+                let is_letter = |it: &str| it.chars().count() == 1 && it.starts_with(char::is_alphabetic);
                 it.filled().all(is_letter) && BTreeSet::from_iter(it.filled()).len() == 2
             });
         }
@@ -221,9 +184,7 @@ impl Proposal<'_> {
 
     fn add_texts(&mut self, own: Option<&Iban>) {
         let is_own = |cell: &str| own.is_some() && iban_in(cell).as_ref() == own;
-        self.fill(Column::OwnAccount, |it| {
-            !it.is_empty() && it.filled().all(is_own)
-        });
+        self.fill(Column::OwnAccount, |it| !it.is_empty() && it.filled().all(is_own));
         let is_iban = |cell: &str| Iban::parse(cell).is_some();
         for at in self.unused(|it| it.filled().any(|it| is_iban(it) && !is_own(it))) {
             self.mapping.columns.insert(at, Column::Iban);
@@ -244,10 +205,7 @@ impl Proposal<'_> {
 pub(crate) fn propose(layout: &Layout, own: Option<&Iban>, latest: Option<Date>) -> Mapping {
     let (rows, all) = (layout.sample(), layout.transactions());
     let content = |(at, heading): (usize, &String)| Content {
-        heading: letters(heading)
-            + &heading
-                .to_lowercase()
-                .replace(|it: char| it < '\u{250}', ""),
+        heading: letters(heading) + &heading.to_lowercase().replace(|it: char| it < '\u{250}', ""),
         cells: rows.iter().map(|row| row.text(at)).collect(),
         has_only_credits: all.iter().all(|row| is_out(row.text(at)) == Some(false)),
     };
@@ -258,9 +216,7 @@ pub(crate) fn propose(layout: &Layout, own: Option<&Iban>, latest: Option<Date>)
     let header = Header::of(layout.headings.iter().map(String::as_str));
     proposal.add_known(&header, own);
     // Running numbers can look like dates without separators.
-    proposal.fill(Column::Date, |it| {
-        it.is_mostly(|it| is_date(it) && !is_amount(it))
-    });
+    proposal.fill(Column::Date, |it| it.is_mostly(|it| is_date(it) && !is_amount(it)));
     proposal.fill(Column::Date, |it| it.is_mostly(is_date));
     proposal.add_amounts();
     proposal.add_direction();
@@ -273,13 +229,9 @@ pub(crate) fn propose(layout: &Layout, own: Option<&Iban>, latest: Option<Date>)
     proposal.add_texts(own);
     // A known heading that its content contradicts is still better than nothing.
     for column in [Column::Date, Column::Amount, Column::Status] {
-        let is_missing =
-            !(proposal.has(column) || column == Column::Amount && proposal.has(Column::Credit));
+        let is_missing = !(proposal.has(column) || column == Column::Amount && proposal.has(Column::Credit));
         let is_remark = |at: &usize| proposal.contents[*at].heading == "info";
-        if let Some(at) = header
-            .best(column)
-            .filter(|at| is_missing && !is_remark(at))
-        {
+        if let Some(at) = header.best(column).filter(|at| is_missing && !is_remark(at)) {
             proposal.mapping.columns.entry(at).or_insert(column);
         }
     }
@@ -289,11 +241,7 @@ pub(crate) fn propose(layout: &Layout, own: Option<&Iban>, latest: Option<Date>)
 }
 
 /// The most plausible order of the dates in a mapping's column.
-pub(crate) fn dates_of(
-    layout: &Layout,
-    mapping: &Mapping,
-    latest: Option<Date>,
-) -> crate::DateOrder {
+pub(crate) fn dates_of(layout: &Layout, mapping: &Mapping, latest: Option<Date>) -> crate::DateOrder {
     let at = mapping.positions(Column::Date).first().copied();
     let cells = layout.body().filter_map(|row| Some(row.text(at?)));
     let dates = cells.filter(|it| is_date(it)).take(crate::ENTRIES_MAX);

@@ -18,9 +18,9 @@ pub fn transfer_mark(id: u128) -> String {
 pub fn transfer_in(text: &str) -> Option<u128> {
     let mut letters = text.to_uppercase();
     letters.retain(char::is_alphanumeric);
-    letters.match_indices(TRANSFER_MARK).find_map(|(at, mark)| {
-        u128::from_str_radix(letters.get(at + mark.len()..)?.get(..32)?, 16).ok()
-    })
+    letters
+        .match_indices(TRANSFER_MARK)
+        .find_map(|(at, mark)| u128::from_str_radix(letters.get(at + mark.len()..)?.get(..32)?, 16).ok())
 }
 
 /// A reference with correct check digits, in capitals and without spaces.
@@ -93,9 +93,7 @@ impl fmt::Display for Reference {
 fn check_digits(prefix: &str, body: &str) -> u32 {
     let all = body.chars().chain(prefix.chars()).chain(['0', '0']);
     let values = all.filter_map(|it| it.to_digit(36));
-    98 - values.fold(0, |rest, value| {
-        (rest * if value < 10 { 10 } else { 100 } + value) % 97
-    })
+    98 - values.fold(0, |rest, value| (rest * if value < 10 { 10 } else { 100 } + value) % 97)
 }
 
 /// `text` is a result of [`compact`].

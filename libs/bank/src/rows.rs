@@ -78,18 +78,13 @@ impl<'a> Reader<'a> {
             has_signs: false,
             has_signed_debits: false,
         };
-        let dated = || {
-            layout
-                .body()
-                .filter(|it| is_date(reader.cell(*it, Column::Date)))
-        };
+        let dated = || layout.body().filter(|it| is_date(reader.cell(*it, Column::Date)));
         let columns = [Column::Amount, Column::Credit, Column::Debit];
         let shown = dated()
             .flat_map(|row| columns.map(|it| reader.cell(row, it)))
             .find_map(decimal_point);
         let point = shown.or(mapping.point);
-        let is_negative =
-            |row| signed(reader.cell(row, Column::Amount), point).is_some_and(|it| it < 0);
+        let is_negative = |row| signed(reader.cell(row, Column::Amount), point).is_some_and(|it| it < 0);
         let has = |column| reader.header.best(column).is_some();
         let has_signs = has(Column::Credit) && has(Column::Debit) || dated().any(is_negative);
         let is_marked = |row| mapping.is_out(reader.cell(row, Column::Direction)) == Some(true);
@@ -109,11 +104,7 @@ impl<'a> Reader<'a> {
     }
 
     fn name<'r>(&self, row: Row<'r>, is_debit: bool) -> &'r str {
-        let by_direction = if is_debit {
-            Column::Payee
-        } else {
-            Column::Payer
-        };
+        let by_direction = if is_debit { Column::Payee } else { Column::Payer };
         // A table with only one of the two has the other party there.
         let columns = [by_direction, Column::Name, Column::Payee, Column::Payer];
         let at = columns.into_iter().find_map(|it| self.header.best(it));
@@ -176,8 +167,7 @@ impl<'a> Reader<'a> {
 
     fn directed(&self, row: Row<'_>, amount: i64) -> Result<i64, StatementError> {
         let Some(mark) = self.header.best(Column::Direction).map(|at| row.text(at)) else {
-            let is_inverted =
-                self.mapping.is_inverted && self.header.best(Column::Amount).is_some();
+            let is_inverted = self.mapping.is_inverted && self.header.best(Column::Amount).is_some();
             return Ok(if is_inverted { -amount } else { amount });
         };
         // Beside usual marks and unsigned debits, a negative amount is only a balance or a correction.
@@ -207,19 +197,10 @@ impl<'a> Reader<'a> {
     /// Its text is that of [`Self::text`].
     pub fn entry(&self, row: Row<'_>, amount: Amount) -> Result<Entry, StatementError> {
         let day = self.cell(row, Column::Date);
-        let sources = [
-            Column::Currency,
-            Column::Amount,
-            Column::Credit,
-            Column::Debit,
-        ];
+        let sources = [Column::Currency, Column::Amount, Column::Credit, Column::Debit];
         let code = self.cell(row, Column::Currency);
         let is_code = code.len() == 3 && code.bytes().all(|it| it.is_ascii_alphabetic());
-        let named = || {
-            sources
-                .into_iter()
-                .find_map(|it| currency_in(self.cell(row, it)))
-        };
+        let named = || sources.into_iter().find_map(|it| currency_in(self.cell(row, it)));
         let currency = is_code.then(|| code.to_uppercase()).or_else(named);
         // Beside `Amount (EUR)`, a column of currencies is that of the original amount.
         let currency = self.header.currency.clone().or(currency);

@@ -4,8 +4,7 @@
 pub(crate) const CENTS_MAX: u64 = 99_999_999_999;
 
 /// Prefixes of IBANs. Territories such as Jersey and Martinique use those of other countries.
-const EEA: &str =
-    "AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE IS IT LI LT LU LV MT NL NO PL PT RO SE SI SK";
+const EEA: &str = "AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE IS IT LI LT LU LV MT NL NO PL PT RO SE SI SK";
 const BEYOND_EEA: &str = "AD AL CH GB GI MC MD ME MK RS SM VA";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -58,15 +58,11 @@ pub enum StatementError {
     TooLarge { what: String, max: usize },
     #[error("the XML file declares a document type or uses an entity, which no statement does")]
     Entities,
-    #[error(
-        "the file is no CAMT.053 statement; reports (CAMT.052) and notifications (CAMT.054) cannot be imported"
-    )]
+    #[error("the file is no CAMT.053 statement; reports (CAMT.052) and notifications (CAMT.054) cannot be imported")]
     NotCamt,
     #[error("no line names the columns for the date, the amount and the payment reference")]
     NoHeader,
-    #[error(
-        "the headings leave open which lines are money out, which are booked, or how dates are written"
-    )]
+    #[error("the headings leave open which lines are money out, which are booked, or how dates are written")]
     Unconfirmed,
     #[error(
         "the columns need one date, one amount or money in and out, and a reference; only reference, IBAN and status can repeat"
@@ -98,12 +94,7 @@ pub(crate) fn damaged(error: impl ToString) -> StatementError {
     StatementError::Damaged(shortened(&error.to_string(), 200))
 }
 
-pub(crate) fn invalid(
-    unit: &'static str,
-    number: u64,
-    what: &'static str,
-    value: &str,
-) -> StatementError {
+pub(crate) fn invalid(unit: &'static str, number: u64, what: &'static str, value: &str) -> StatementError {
     let value = shortened(value, 40);
     StatementError::Value {
         unit,
@@ -115,8 +106,7 @@ pub(crate) fn invalid(
 
 /// The words of a text, separated by one space each, up to `max` characters.
 pub fn shortened(text: &str, max: usize) -> String {
-    let is_gap =
-        |it: char| it.is_whitespace() || it.is_control() || "\u{fffe}\u{ffff}".contains(it);
+    let is_gap = |it: char| it.is_whitespace() || it.is_control() || "\u{fffe}\u{ffff}".contains(it);
     let words = text.split(is_gap).filter(|word| !word.is_empty());
     let spaced = words.flat_map(|word| " ".chars().chain(word.chars()));
     spaced.skip(1).take(max).collect()
@@ -135,10 +125,7 @@ impl Amount {
 
     /// Without its sign, in the minor units of a currency with `decimals`. `None` if it has a fraction of one.
     pub fn minor_units(self, decimals: u32) -> Option<u64> {
-        let (size, unit) = (
-            self.0.unsigned_abs(),
-            10u64.pow(DECIMALS.checked_sub(decimals)?),
-        );
+        let (size, unit) = (self.0.unsigned_abs(), 10u64.pow(DECIMALS.checked_sub(decimals)?));
         size.is_multiple_of(unit).then_some(size / unit)
     }
 }
@@ -151,8 +138,7 @@ impl Statement {
         let (iban, number) = (iban.as_str(), account.trim_start_matches('0'));
         // In these countries, two check digits follow the number.
         let has_key = ["FR", "MC", "PT"].contains(&&iban[..2]);
-        let is_number =
-            iban.ends_with(number) || has_key && iban[..iban.len() - 2].ends_with(number);
+        let is_number = iban.ends_with(number) || has_key && iban[..iban.len() - 2].ends_with(number);
         // Some banks append the currency to the IBAN.
         account.is_empty() || account.starts_with(iban) || number.len() > 4 && is_number
     }
@@ -198,9 +184,7 @@ impl StatementFile {
     pub fn open(file: &[u8]) -> Result<Self, StatementError> {
         let (source, mut budget, mut all) = (Source::open(file)?, Budget::default(), Vec::new());
         match source.text() {
-            Some(text) if text.trim_start().starts_with('<') => {
-                camt::read(text, &mut budget, &mut all)?
-            }
+            Some(text) if text.trim_start().starts_with('<') => camt::read(text, &mut budget, &mut all)?,
             None if file.starts_with(b"PK") && archive::read(file, &mut budget, &mut all)? => {}
             _ => return Tables::open(&source).map(Self::Tables),
         }

@@ -10,8 +10,7 @@ use spreadsheets::{Row, Source};
 
 use crate::Iban;
 use crate::doubts::{
-    has_unread_debits, is_doubtful, possible_marks, unbooked_line, unmarked_line, unread_labels,
-    unsigned_debit,
+    has_unread_debits, is_doubtful, possible_marks, unbooked_line, unmarked_line, unread_labels, unsigned_debit,
 };
 use crate::layout::{Layout, rating};
 use crate::mapping::{DateOrder, Mapping};
@@ -52,11 +51,7 @@ impl Tables {
         let sheets = source.sheets(rating)?.into_iter();
         let mut layouts: Vec<Layout> = sheets.filter_map(Layout::of).collect();
         layouts.sort_by_key(|it| std::cmp::Reverse((it.known.is_some(), it.sheet.rows().len())));
-        let name = layouts
-            .first()
-            .ok_or(StatementError::NoHeader)?
-            .name
-            .clone();
+        let name = layouts.first().ok_or(StatementError::NoHeader)?.name.clone();
         // Other sheets are summaries.
         layouts.retain(|it| it.known.is_some() || it.name == name);
         Ok(Self { layouts })
@@ -142,13 +137,9 @@ fn read_sheet(
         }
         Some(mapping) if !reading.is_stated && !reader.has_signs => {
             let marks = possible_marks(layout, &reader);
-            let is_new = marks
-                .iter()
-                .any(|it| mapping.directions.get(it) != Some(&false));
+            let is_new = marks.iter().any(|it| mapping.directions.get(it) != Some(&false));
             if is_new
-                || unread_labels(layout, &reader)
-                    .iter()
-                    .any(|it| it.has_new(mapping))
+                || unread_labels(layout, &reader).iter().any(|it| it.has_new(mapping))
                 || has_unread_debits(layout, &reader)
                 || unmarked_line(layout, &reader, mapping).is_some()
             {

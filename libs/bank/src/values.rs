@@ -8,8 +8,10 @@ use crate::columns::{is_listed, key};
 use crate::mapping::DateOrder;
 use crate::statement::Amount;
 
-const DEBITS: &str = "d s db dr af dbit debit debet soll debe debito dare belastung ausgang out outflow outgoing withdrawal";
-const CREDITS: &str = "c h k cr bij crdt credit kredit haben haber credito avere gutschrift eingang in inflow incoming deposit";
+const DEBITS: &str =
+    "d s db dr af dbit debit debet soll debe debito dare belastung ausgang out outflow outgoing withdrawal";
+const CREDITS: &str =
+    "c h k cr bij crdt credit kredit haben haber credito avere gutschrift eingang in inflow incoming deposit";
 const NOT_BOOKED: &str = "pending pdng declined failed reverted reversed rejected denied cancelled canceled scheduled processing \
     reserved vorgemerkt umsatzvorgemerkt offen ausstehend storniert abgelehnt attente enattente avenir annule refuse rejete \
     pendiente cancelado rechazado behandeling inbehandeling geweigerd geannuleerd attesa inattesa annullato rifiutato \
@@ -88,9 +90,7 @@ pub(crate) fn currency_in(cell: &str) -> Option<String> {
 
 /// An IBAN in a cell such as `Account: DE02 1203 0000 0000 2020 51 / Main`.
 pub(crate) fn iban_in(cell: &str) -> Option<Iban> {
-    let mut parts = cell
-        .split([':', '/', ',', '(', ')', '|'])
-        .chain(cell.split(' '));
+    let mut parts = cell.split([':', '/', ',', '(', ')', '|']).chain(cell.split(' '));
     parts.find_map(|part| Iban::parse(part.trim().trim_start_matches("IBAN")))
 }
 
@@ -98,9 +98,7 @@ pub(crate) fn iban_in(cell: &str) -> Option<Iban> {
 pub(crate) fn decimal_point(cell: &str) -> Option<char> {
     let number = cell.trim_end_matches(|it: char| !it.is_ascii_digit());
     let number = number.trim_start_matches(char::is_alphabetic);
-    let (at, point) = number
-        .char_indices()
-        .rfind(|(_, it)| matches!(it, '.' | ','))?;
+    let (at, point) = number.char_indices().rfind(|(_, it)| matches!(it, '.' | ','))?;
     let fraction = &number[at + 1..];
     (fraction.len() != 3 && fraction.bytes().all(|it| it.is_ascii_digit())).then_some(point)
 }
@@ -108,9 +106,7 @@ pub(crate) fn decimal_point(cell: &str) -> Option<char> {
 /// Reads amounts such as `-1.234,50`, `1,234.50 EUR`, `12,00 S`, `12.00-` and `(12.00)`. `1.234` needs the table's `point`.
 pub(crate) fn signed(cell: &str, point: Option<char>) -> Option<i64> {
     let is_digit = |it: char| it.is_ascii_digit();
-    let first = cell
-        .find(is_digit)
-        .filter(|_| cell.len() <= AMOUNT_BYTES_MAX)?;
+    let first = cell.find(is_digit).filter(|_| cell.len() <= AMOUNT_BYTES_MAX)?;
     // The point of `.50` belongs to the number, and that of `Fr.50` does not.
     let before = cell[..first].strip_suffix(['.', ',']);
     let before = before.filter(|it| !it.ends_with(char::is_alphabetic));
@@ -127,17 +123,13 @@ pub(crate) fn signed(cell: &str, point: Option<char>) -> Option<i64> {
         }
     }
     let has_separator = number.contains(['.', ',']);
-    let point = decimal_point(number)
-        .or(point)
-        .or((!has_separator).then_some('.'))?;
+    let point = decimal_point(number).or(point).or((!has_separator).then_some('.'))?;
     let (whole, fraction) = number.rsplit_once(point).unwrap_or((number, ""));
-    let groups: Vec<&str> = whole
-        .split(['.', ',', ' ', '\'', '’', '\u{a0}', '\u{202f}'])
-        .collect();
+    let groups: Vec<&str> = whole.split(['.', ',', ' ', '\'', '’', '\u{a0}', '\u{202f}']).collect();
     // India groups the digits above a thousand in pairs.
-    let is_grouped = groups[1..].split_last().is_none_or(|(last, inner)| {
-        last.len() == 3 && inner.iter().all(|group| matches!(group.len(), 2 | 3))
-    });
+    let is_grouped = groups[1..]
+        .split_last()
+        .is_none_or(|(last, inner)| last.len() == 3 && inner.iter().all(|group| matches!(group.len(), 2 | 3)));
     if whole.contains(point) || !is_grouped {
         return None;
     }
@@ -150,9 +142,7 @@ pub(crate) fn signed(cell: &str, point: Option<char>) -> Option<i64> {
 }
 
 pub(crate) fn is_amount(cell: &str) -> bool {
-    ['.', ',']
-        .iter()
-        .any(|it| signed(cell, Some(*it)).is_some())
+    ['.', ','].iter().any(|it| signed(cell, Some(*it)).is_some())
 }
 
 /// Whether a cell is a date of this century in any order.
@@ -184,9 +174,7 @@ fn month_named(word: &str) -> Option<i8> {
     let names = (1..).zip(MONTHS);
     let names = names.flat_map(|(number, names)| names.split(' ').map(move |it| (it, number)));
     let found = names.filter(|(name, _)| word.starts_with(name));
-    found
-        .max_by_key(|(name, _)| name.len())
-        .map(|(_, number)| number)
+    found.max_by_key(|(name, _)| name.len()).map(|(_, number)| number)
 }
 
 /// A time may follow the date. `order` only decides what neither a year with four digits nor a month's name shows.

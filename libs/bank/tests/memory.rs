@@ -20,8 +20,7 @@ fn zipped(start: &[u8], inner: &[&[u8]]) -> Vec<u8> {
     let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
     let options = zip::write::SimpleFileOptions::default().compression_method(Stored);
     zip.start_file("statement.xml", options).expect("a part");
-    let open =
-        b"<Document><BkToCstmrStmt><Stmt><Acct><Id><IBAN>DE89370400440532013000</IBAN></Id></Acct>";
+    let open = b"<Document><BkToCstmrStmt><Stmt><Acct><Id><IBAN>DE89370400440532013000</IBAN></Id></Acct>";
     let close = b"</Stmt></BkToCstmrStmt></Document>";
     for part in [start, open, &inner.concat(), close] {
         zip.write_all(part).expect("it is in memory");
@@ -53,11 +52,7 @@ fn long_texts_are_refused_within_their_memory() {
     let pieces = piece.repeat(4_000);
     refused(zipped(b"", &[pieces.as_bytes()]), "one element", 8);
 
-    let note = [
-        &b"<AddtlNtryInf>"[..],
-        &[EURO, 0xfc],
-        b"&#252;&amp;</AddtlNtryInf>",
-    ];
+    let note = [&b"<AddtlNtryInf>"[..], &[EURO, 0xfc], b"&#252;&amp;</AddtlNtryInf>"];
     let read = read_statements(&zipped(WINDOWS, &[&entry(&note.concat())]));
     assert_eq!(read.expect("a statement")[0].entries[0].text, "€üü&");
 }

@@ -51,22 +51,15 @@ impl Hall {
 
     /// The distance from the focus at which the best seats begin.
     fn good_distance(&self) -> f64 {
-        let seated = self
-            .sections
-            .iter()
-            .filter_map(|section| match &section.places {
-                Places::Seated { rows, .. } => Some(rows),
-                Places::Standing { .. } => None,
-            });
+        let seated = self.sections.iter().filter_map(|section| match &section.places {
+            Places::Seated { rows, .. } => Some(rows),
+            Places::Standing { .. } => None,
+        });
         let middles = seated.flatten().map(|row| grid::middle(&row.chairs));
         let distances: Vec<f64> = middles.map(|middle| middle.distance(self.focus)).collect();
         let nearest = distances.iter().copied().fold(f64::INFINITY, f64::min);
         let furthest = distances.iter().copied().fold(0.0, f64::max);
-        if furthest - nearest >= DEEP {
-            GOOD_DISTANCE
-        } else {
-            0.0
-        }
+        if furthest - nearest >= DEEP { GOOD_DISTANCE } else { 0.0 }
     }
 
     /// The best row of a section, and the distance of its middle from the focus.
@@ -86,9 +79,7 @@ impl Hall {
             Some((label, best)) => {
                 let is_best = |row: &u16| rows[usize::from(*row)].label == *label;
                 let distance = |middle: &Point| middle.distance(*best);
-                let nearest = |(_, a): &(u16, Point), (_, b): &(u16, Point)| {
-                    distance(a).total_cmp(&distance(b))
-                };
+                let nearest = |(_, a): &(u16, Point), (_, b): &(u16, Point)| distance(a).total_cmp(&distance(b));
                 // The row may belong to another category of the block.
                 let named = numbered.clone().find(|(row, _)| is_best(row));
                 named.or_else(|| numbered.min_by(nearest))?
@@ -118,9 +109,7 @@ mod tests {
     fn best_rows(hall: &Hall) -> BTreeMap<&str, &str> {
         let sections = hall.sections.iter().zip(hall.best_seats());
         let rows = sections.filter_map(|(section, best)| match &section.places {
-            Places::Seated { rows, .. } => {
-                Some((&*section.name, &*rows[usize::from(best.row)].label))
-            }
+            Places::Seated { rows, .. } => Some((&*section.name, &*rows[usize::from(best.row)].label)),
             Places::Standing { .. } => None,
         });
         rows.collect()
@@ -150,10 +139,7 @@ mod tests {
     fn in_a_small_hall_people_sit_in_front_and_standing_areas_have_no_best_row() {
         let club = Hall::new(&Example::Club.chart()).expect("a hall");
         let rows = best_rows(&club);
-        assert!(
-            !rows.is_empty() && rows.len() < club.sections.len(),
-            "{rows:?}"
-        );
+        assert!(!rows.is_empty() && rows.len() < club.sections.len(), "{rows:?}");
         let mut small = Example::Theatre.chart();
         small.blocks.truncate(1);
         small.blocks[0].rows.truncate(6);

@@ -32,9 +32,7 @@ pub(crate) fn rows(chart: &Chart, block: &Block, faults: &mut Faults) -> Vec<Blo
     }
     for row in &rows {
         if row.chairs.len() > LABEL_CHAIRS_MAX {
-            let cause = Cause::RowTooLong {
-                max: LABEL_CHAIRS_MAX,
-            };
+            let cause = Cause::RowTooLong { max: LABEL_CHAIRS_MAX };
             faults.add(Fault::new(cause).in_block(&block.name).in_row(&row.label));
         }
         let mut numbers = BTreeSet::new();
@@ -76,25 +74,16 @@ pub(crate) fn divide(
     };
     if let Some(capacity) = block.capacity {
         let key = block.category.as_deref().unwrap_or_default();
-        let category = chart
-            .categories
-            .iter()
-            .position(|category| category.key == key);
+        let category = chart.categories.iter().position(|category| category.key == key);
         return match category {
             _ if !rows.is_empty() => fail(Cause::RowsAndCapacity),
-            None => fail(Cause::CategoryUnknown {
-                key: key.to_owned(),
-            }),
+            None => fail(Cause::CategoryUnknown { key: key.to_owned() }),
             Some(_) if block.outline.len() < 3 => fail(Cause::OutlineMissing),
             Some(_) if capacity == 0 || u64::from(capacity) > PLACES_MAX => {
                 fail(Cause::CapacityInvalid { max: PLACES_MAX })
             }
             Some(category) => {
-                vec![section(
-                    block.name.clone(),
-                    category,
-                    Places::Standing { capacity },
-                )]
+                vec![section(block.name.clone(), category, Places::Standing { capacity })]
             }
         };
     }
@@ -107,19 +96,11 @@ pub(crate) fn divide(
     if let Some(label) = &block.best_row
         && best_row(block, rows).is_none()
     {
-        return fail(Cause::BestRowUnknown {
-            label: label.clone(),
-        });
+        return fail(Cause::BestRowUnknown { label: label.clone() });
     }
     let grids = (0..chart.categories.len()).filter_map(|category| {
         let (rows, seats_per_row) = grid::grid(rows, category as u8)?;
-        Some((
-            category,
-            Places::Seated {
-                rows,
-                seats_per_row,
-            },
-        ))
+        Some((category, Places::Seated { rows, seats_per_row }))
     });
     let grids: Vec<_> = grids.collect();
     let is_only = grids.len() == 1;

@@ -11,8 +11,7 @@ use spreadsheets::{GuessedEncoding, ReadError};
 use crate::fault::{DETAIL_CHARS_MAX, shortened};
 
 const NAME_SEATS: &str = "give each chair a name such as seat-A-12 in the drawing program, or write A12 on it, or add data-row and data-seat";
-const NAME_STAGE: &str =
-    "If that is wrong, name the side of the stage (--stage bottom, or ?stage=bottom)";
+const NAME_STAGE: &str = "If that is wrong, name the side of the stage (--stage bottom, or ?stage=bottom)";
 
 /// Each line has a variant and the arguments of `write!` for its text.
 macro_rules! causes {

@@ -21,9 +21,7 @@ pub(crate) fn check_frame(chart: &Chart) -> Result<(), Faults> {
         });
     }
     if !is_name(&chart.name) {
-        return fail(Cause::NameInvalid {
-            max: NAME_CHARS_MAX,
-        });
+        return fail(Cause::NameInvalid { max: NAME_CHARS_MAX });
     }
     let sides = [chart.size.x, chart.size.y];
     if !sides.iter().all(|side| (1..=SIZE_MAX).contains(side)) {
@@ -75,32 +73,24 @@ fn check_mark(number: usize, mark: &Mark) -> Result<(), Cause> {
         MarkKind::Door | MarkKind::Text => 0,
     };
     match points {
-        0 if mark.at.is_none() || mark.label.is_none() => {
-            Err(Cause::MarkIncomplete { mark: number })
-        }
-        _ if mark.outline.len() < points || mark.outline.len() > OUTLINE_MAX => {
-            Err(Cause::MarkOutlineInvalid {
-                mark: number,
-                min: points,
-                max: OUTLINE_MAX,
-            })
-        }
+        0 if mark.at.is_none() || mark.label.is_none() => Err(Cause::MarkIncomplete { mark: number }),
+        _ if mark.outline.len() < points || mark.outline.len() > OUTLINE_MAX => Err(Cause::MarkOutlineInvalid {
+            mark: number,
+            min: points,
+            max: OUTLINE_MAX,
+        }),
         _ => Ok(()),
     }
 }
 
 fn is_name(text: &str) -> bool {
-    (1..=NAME_CHARS_MAX).contains(&text.chars().count())
-        && !text.chars().any(char::is_control)
-        && is_visible(text)
+    (1..=NAME_CHARS_MAX).contains(&text.chars().count()) && !text.chars().any(char::is_control) && is_visible(text)
 }
 
 /// Names of blocks become names of sections and parts of seat ids.
 pub(crate) fn check_name(name: &str) -> Result<(), Cause> {
     if !is_name(name) {
-        return Err(Cause::BlockNameInvalid {
-            max: NAME_CHARS_MAX,
-        });
+        return Err(Cause::BlockNameInvalid { max: NAME_CHARS_MAX });
     }
     if name.chars().all(is_of_names) && name.trim() == name {
         Ok(())
@@ -113,8 +103,7 @@ pub(crate) fn check_entrance(chart: &Chart, block: &Block, faults: &mut Faults) 
     let Some(entrance) = &block.entrance else {
         return;
     };
-    let is_door =
-        |mark: &Mark| mark.kind == MarkKind::Door && mark.label.as_ref() == Some(entrance);
+    let is_door = |mark: &Mark| mark.kind == MarkKind::Door && mark.label.as_ref() == Some(entrance);
     if !chart.marks.iter().any(is_door) {
         let cause = Cause::EntranceUnknown {
             entrance: entrance.clone(),

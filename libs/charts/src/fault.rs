@@ -75,11 +75,7 @@ pub(crate) fn shortened<'a>(text: impl Into<Cow<'a, str>>, chars_max: usize) -> 
 
 impl fmt::Display for Fault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let places = [
-            ("block", &self.block),
-            ("row", &self.row),
-            ("seat", &self.seat),
-        ];
+        let places = [("block", &self.block), ("row", &self.row), ("seat", &self.seat)];
         let named = places
             .iter()
             .filter_map(|(kind, name)| Some(format!("{kind} {}", name.as_ref()?)));
@@ -113,11 +109,7 @@ impl Faults {
 
     /// `Ok` if nothing was added.
     pub(crate) fn into_result(self) -> Result<(), Self> {
-        if self.listed.is_empty() {
-            Ok(())
-        } else {
-            Err(self)
-        }
+        if self.listed.is_empty() { Ok(()) } else { Err(self) }
     }
 
     fn text(&self) -> String {

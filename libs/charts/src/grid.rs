@@ -79,9 +79,7 @@ pub(crate) fn grid(rows: &[BlockRow], category: u8) -> Option<(Vec<GridRow>, u16
 }
 
 fn width_of(row: &GridRow) -> i64 {
-    row.chairs
-        .last()
-        .map_or(0, |chair| i64::from(chair.column) + 1)
+    row.chairs.last().map_or(0, |chair| i64::from(chair.column) + 1)
 }
 
 /// The chairs of one category, with columns that count from 0.
@@ -92,8 +90,7 @@ fn columns(chairs: &[Chair], category: u8, pitch: f64) -> Vec<Chair> {
         if chair.category == category {
             let column = match (chosen.last(), before) {
                 (Some(last), Some(before)) => {
-                    let is_next =
-                        before.category == category && are_neighbours(before, chair, pitch);
+                    let is_next = before.category == category && are_neighbours(before, chair, pitch);
                     last.column + if is_next { 1 } else { 2 }
                 }
                 _ => 0,
@@ -111,12 +108,7 @@ fn columns(chairs: &[Chair], category: u8, pitch: f64) -> Vec<Chair> {
 fn are_neighbours(a: &Chair, b: &Chair, pitch: f64) -> bool {
     let belong = |a: &Chair, b: &Chair| {
         let special = a.special.as_ref();
-        special.is_some_and(|special| {
-            special
-                .companions
-                .iter()
-                .any(|number| **number == *b.number)
-        })
+        special.is_some_and(|special| special.companions.iter().any(|number| **number == *b.number))
     };
     let aisle = if a.is_wheelchair_place() || b.is_wheelchair_place() {
         WHEELCHAIR_AISLE
@@ -131,11 +123,7 @@ fn pitch(rows: &[BlockRow]) -> f64 {
     let pairs = rows.iter().flat_map(|row| row.chairs.windows(2));
     let mut distances: Vec<f64> = pairs.map(|pair| pair[0].at.distance(pair[1].at)).collect();
     distances.sort_by(f64::total_cmp);
-    distances
-        .get(distances.len() / 2)
-        .copied()
-        .unwrap_or(PITCH)
-        .max(1.0)
+    distances.get(distances.len() / 2).copied().unwrap_or(PITCH).max(1.0)
 }
 
 /// The direction of the longest row from left to right, with length 1.
@@ -176,12 +164,7 @@ fn sort_along(chairs: &mut Vec<Chair>) {
     let Some(first) = chairs.first().map(|chair| chair.at) else {
         return;
     };
-    let way = |chairs: &[Chair]| -> f64 {
-        chairs
-            .windows(2)
-            .map(|pair| pair[0].at.distance(pair[1].at))
-            .sum()
-    };
+    let way = |chairs: &[Chair]| -> f64 { chairs.windows(2).map(|pair| pair[0].at.distance(pair[1].at)).sum() };
     let farthest_from = |from: Point| {
         let positions = chairs.iter().map(|chair| chair.at);
         positions

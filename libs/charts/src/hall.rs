@@ -95,10 +95,7 @@ impl Section {
             return None;
         };
         let row = rows.get(usize::from(row))?;
-        let at = row
-            .chairs
-            .binary_search_by_key(&column, |chair| chair.column)
-            .ok()?;
+        let at = row.chairs.binary_search_by_key(&column, |chair| chair.column).ok()?;
         Some((row, &row.chairs[at]))
     }
 
@@ -161,10 +158,7 @@ impl Hall {
         let near = |section: &Section| {
             let first = section.chairs().next().map(|(_, chair)| chair.at);
             let corner = || blocks[usize::from(section.block)].outline.first().copied();
-            first
-                .or_else(corner)
-                .unwrap_or_default()
-                .distance(chart.focus) as i64
+            first.or_else(corner).unwrap_or_default().distance(chart.focus) as i64
         };
         sections.sort_by_cached_key(|section| (section.category, near(section), section.block));
         let hall = Self {
@@ -191,11 +185,7 @@ impl Hall {
     /// Checks what concerns several blocks.
     fn check_places(&self) -> Result<(), Faults> {
         let mut faults = Faults::default();
-        let total: u64 = self
-            .sections
-            .iter()
-            .map(|section| u64::from(section.capacity()))
-            .sum();
+        let total: u64 = self.sections.iter().map(|section| u64::from(section.capacity())).sum();
         if total == 0 {
             faults.add(Fault::new(Cause::NoPlaces));
         }
@@ -207,10 +197,7 @@ impl Hall {
         }
         let mut names = BTreeSet::new();
         for section in &self.sections {
-            if let Places::Seated {
-                rows,
-                seats_per_row,
-            } = &section.places
+            if let Places::Seated { rows, seats_per_row } = &section.places
                 && rows.len() * usize::from(*seats_per_row) > SECTION_CELLS_MAX
             {
                 let cause = Cause::BlockTooLarge;

@@ -63,14 +63,11 @@ mod way;
 pub use best_seats::BestSeats;
 pub use cause::{Cause, CellType, Counted, PointKind, TextField};
 pub use chart::{
-    Arc, Block, Categories, Category, Chart, Feature, Line, Mark, MarkKind, Numbers, Row, Run,
-    SeatNote, Series,
+    Arc, Block, Categories, Category, Chart, Feature, Line, Mark, MarkKind, Numbers, Row, Run, SeatNote, Series,
 };
 pub use fault::{Fault, Faults};
 pub use hall::{Chair, GridRow, Hall, HallBlock, Places, Section};
 pub use letters::is_visible;
-pub use limits::{
-    BLOCKS_MAX, CHAIRS_MAX, CHART_BYTES_MAX, PLACES_MAX, ROWS_MAX, SECTION_CELLS_MAX,
-};
+pub use limits::{BLOCKS_MAX, CHAIRS_MAX, CHART_BYTES_MAX, PLACES_MAX, ROWS_MAX, SECTION_CELLS_MAX};
 pub use point::Point;
 pub use sketch::SketchedRow;

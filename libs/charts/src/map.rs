@@ -90,10 +90,7 @@ impl Hall {
 
 fn section(section: &Section) -> SectionMap<'_> {
     let (seats_per_row, rows) = match &section.places {
-        Places::Seated {
-            rows,
-            seats_per_row,
-        } => (Some(*seats_per_row), rows.iter().map(row).collect()),
+        Places::Seated { rows, seats_per_row } => (Some(*seats_per_row), rows.iter().map(row).collect()),
         Places::Standing { .. } => (None, Vec::new()),
     };
     SectionMap {
@@ -144,9 +141,7 @@ fn numbers(chairs: &[Chair]) -> Numbers<'_> {
     let all: Option<Vec<i64>> = chairs.iter().map(number).collect();
     if let Some([first, rest @ ..]) = all.as_deref() {
         let step = rest.first().map_or(1, |second| second - first);
-        let is_series = (0..)
-            .zip(rest)
-            .all(|(at, number)| *number == first + step * (at + 1));
+        let is_series = (0..).zip(rest).all(|(at, number)| *number == first + step * (at + 1));
         if is_series {
             return Numbers::Series([*first, step]);
         }

@@ -17,18 +17,13 @@ pub(crate) fn check(hall: &Hall, faults: &mut Faults) {
     for section in &hall.sections {
         let floor = floors[usize::from(section.block)];
         for (row, chair) in section.chairs() {
-            let place = Place {
-                section,
-                row,
-                chair,
-            };
+            let place = Place { section, row, chair };
             let (x, y) = square(chair.at);
             let columns = x - 1..=x + 1;
             let mut near = columns
                 .flat_map(|x| squares.range((floor, x, y - 1)..=(floor, x, y + 1)))
                 .flat_map(|(_, places)| places);
-            let overlapped =
-                near.find(|other| other.chair.at.distance(chair.at) < f64::from(DISTANCE_MIN));
+            let overlapped = near.find(|other| other.chair.at.distance(chair.at) < f64::from(DISTANCE_MIN));
             if let Some(other) = overlapped {
                 let cause = Cause::SeatsTooClose {
                     distance: other.chair.at.distance(chair.at) as i32,

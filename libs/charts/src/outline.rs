@@ -25,21 +25,13 @@ pub(crate) fn outline_of(rows: &[BlockRow]) -> Vec<Point> {
     let front = front.chairs.iter().rev().map(|chair| chair.at);
     let corners: Vec<Point> = left.chain(back).chain(right).chain(front).collect();
     let count = corners.len() as i64;
-    let sum = |axis: fn(&Point) -> i32| {
-        corners
-            .iter()
-            .map(|corner| i64::from(axis(corner)))
-            .sum::<i64>()
-    };
+    let sum = |axis: fn(&Point) -> i32| corners.iter().map(|corner| i64::from(axis(corner))).sum::<i64>();
     let centre = Point::new((sum(|p| p.x) / count) as i32, (sum(|p| p.y) / count) as i32);
     let outwards = |corner: Point| {
         let (x, y) = corner.minus(centre);
         let length = (x * x + y * y).sqrt().max(1.0);
         let scale = f64::from(MARGIN) / length;
-        Point::rounded(
-            f64::from(corner.x) + x * scale,
-            f64::from(corner.y) + y * scale,
-        )
+        Point::rounded(f64::from(corner.x) + x * scale, f64::from(corner.y) + y * scale)
     };
     let mut outline: Vec<Point> = corners.into_iter().map(outwards).collect();
     outline.dedup();

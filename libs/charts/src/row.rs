@@ -43,8 +43,7 @@ pub(crate) fn sketch(row: &Row) -> Vec<(Point, String)> {
 }
 
 fn check_label(what: TextField, label: &str) -> Result<(), Fault> {
-    let is_printable =
-        |letter: char| !letter.is_control() && (letter == ' ' || !letter.is_whitespace());
+    let is_printable = |letter: char| !letter.is_control() && (letter == ' ' || !letter.is_whitespace());
     let length = label.chars().count();
     let is_trimmed = label.trim() == label;
     if (1..=LABEL_CHARS_MAX).contains(&length) && is_trimmed && label.chars().all(is_printable) {
@@ -59,9 +58,7 @@ fn check_label(what: TextField, label: &str) -> Result<(), Fault> {
 }
 
 fn positions(row: &Row) -> Result<Vec<Point>, Fault> {
-    let described = usize::from(row.line.is_some())
-        + usize::from(row.arc.is_some())
-        + usize::from(!row.at.is_empty());
+    let described = usize::from(row.line.is_some()) + usize::from(row.arc.is_some()) + usize::from(!row.at.is_empty());
     if described != 1 {
         return Err(Fault::new(Cause::RowShapeInvalid));
     }
@@ -73,16 +70,9 @@ fn positions(row: &Row) -> Result<Vec<Point>, Fault> {
     }
     let count = row.count.ok_or_else(|| Fault::new(Cause::CountMissing))?;
     if !(1..=ROW_CHAIRS_MAX).contains(&count) {
-        return Err(Fault::new(Cause::CountInvalid {
-            max: ROW_CHAIRS_MAX,
-        }));
+        return Err(Fault::new(Cause::CountInvalid { max: ROW_CHAIRS_MAX }));
     }
-    if row.gaps_after.len() as u32 > ROW_CHAIRS_MAX
-        || row
-            .gaps_after
-            .iter()
-            .any(|after| !(1..count).contains(after))
-    {
+    if row.gaps_after.len() as u32 > ROW_CHAIRS_MAX || row.gaps_after.iter().any(|after| !(1..count).contains(after)) {
         return Err(Fault::new(Cause::GapOutsideRow));
     }
     // Each chair has a slot, and so has each gap.
@@ -114,10 +104,7 @@ fn positions(row: &Row) -> Result<Vec<Point>, Fault> {
 
 fn on_line(line: Line, share: f64) -> Point {
     let (x, y) = line.to.minus(line.from);
-    Point::rounded(
-        f64::from(line.from.x) + x * share,
-        f64::from(line.from.y) + y * share,
-    )
+    Point::rounded(f64::from(line.from.x) + x * share, f64::from(line.from.y) + y * share)
 }
 
 fn on_arc(arc: Arc, share: f64) -> Point {
@@ -156,18 +143,10 @@ fn series_numbers(series: &Series, count: usize) -> Result<Vec<String>, Fault> {
 }
 
 /// The index of each chair's category.
-fn categories_of(
-    chosen: &Categories,
-    count: usize,
-    categories: &[Category],
-) -> Result<Vec<u8>, Fault> {
+fn categories_of(chosen: &Categories, count: usize, categories: &[Category]) -> Result<Vec<u8>, Fault> {
     let index = |key: &str| {
         let known = categories.iter().position(|category| category.key == key);
-        let unknown = || {
-            Fault::new(Cause::CategoryUnknown {
-                key: key.to_owned(),
-            })
-        };
+        let unknown = || Fault::new(Cause::CategoryUnknown { key: key.to_owned() });
         known.map(|index| index as u8).ok_or_else(unknown)
     };
     match chosen {
@@ -183,10 +162,7 @@ fn categories_of(
             }
             let mut all = Vec::with_capacity(count);
             for run in runs {
-                all.extend(std::iter::repeat_n(
-                    index(&run.category)?,
-                    run.count as usize,
-                ));
+                all.extend(std::iter::repeat_n(index(&run.category)?, run.count as usize));
             }
             Ok(all)
         }
@@ -207,9 +183,7 @@ fn describe(row: &Row, chairs: &mut [Chair]) -> Result<(), Fault> {
             return Err(at_seat(Cause::SeatUnknown));
         };
         if note.companions.len().max(note.flags.len()) > SEAT_ENTRIES_MAX {
-            return Err(at_seat(Cause::TooManyFlags {
-                max: SEAT_ENTRIES_MAX,
-            }));
+            return Err(at_seat(Cause::TooManyFlags { max: SEAT_ENTRIES_MAX }));
         }
         for companion in &note.companions {
             let names_back = row
@@ -223,12 +197,8 @@ fn describe(row: &Row, chairs: &mut [Chair]) -> Result<(), Fault> {
             }
         }
         let text = note.note.as_deref().unwrap_or("-");
-        if !(1..=NOTE_CHARS_MAX).contains(&text.chars().count())
-            || text.chars().any(char::is_control)
-        {
-            return Err(at_seat(Cause::SeatNoteInvalid {
-                max: NOTE_CHARS_MAX,
-            }));
+        if !(1..=NOTE_CHARS_MAX).contains(&text.chars().count()) || text.chars().any(char::is_control) {
+            return Err(at_seat(Cause::SeatNoteInvalid { max: NOTE_CHARS_MAX }));
         }
         chairs[*at].special = Some(Box::new(note.clone()));
     }

@@ -2,8 +2,7 @@
 
 use crate::chart::{Block, Chart, Mark, MarkKind, Row};
 use crate::limits::{
-    CHAIRS_MAX, COORDINATE_MAX, CORNERS_MAX, ROWS_MAX, STAGE_CORNERS_MAX, at_most, check_length,
-    is_near,
+    CHAIRS_MAX, COORDINATE_MAX, CORNERS_MAX, ROWS_MAX, STAGE_CORNERS_MAX, at_most, check_length, is_near,
 };
 use crate::{Cause, Counted, Fault, PointKind, TextField, row};
 
@@ -13,15 +12,8 @@ pub(crate) fn check_size(chart: &Chart) -> Result<(), Fault> {
     at_most(Counted::Seats, rows().map(chairs).sum(), CHAIRS_MAX)?;
 
     let corners = |mark: &Mark| mark.outline.len();
-    let stages = chart
-        .marks
-        .iter()
-        .filter(|mark| mark.kind == MarkKind::Stage);
-    at_most(
-        Counted::StageCorners,
-        stages.map(corners).sum(),
-        STAGE_CORNERS_MAX,
-    )?;
+    let stages = chart.marks.iter().filter(|mark| mark.kind == MarkKind::Stage);
+    at_most(Counted::StageCorners, stages.map(corners).sum(), STAGE_CORNERS_MAX)?;
     let of_blocks: usize = chart.blocks.iter().map(|block| block.outline.len()).sum();
     let of_marks: usize = chart.marks.iter().map(corners).sum();
     at_most(Counted::OutlineCorners, of_blocks + of_marks, CORNERS_MAX)?;

@@ -51,10 +51,7 @@ mod tests {
             ]}],
         });
         let chart = Chart::parse(chart.to_string().as_bytes()).expect("a chart");
-        let chairs = vec![
-            (Point::new(0, 0), "1".to_owned()),
-            (Point::new(50, 0), String::new()),
-        ];
+        let chairs = vec![(Point::new(0, 0), "1".to_owned()), (Point::new(50, 0), String::new())];
         let row = SketchedRow {
             block: "Hall",
             label: "A",

@@ -97,8 +97,7 @@ impl Hall {
     pub fn door_of(&self, section: &Section, from: Point) -> Option<Point> {
         let entrance = self.block_of(section).entrance.as_ref();
         let doors = self.marks.iter().filter(|mark| mark.kind == MarkKind::Door);
-        let named =
-            |mark: &&Mark| entrance.is_none_or(|entrance| mark.label.as_ref() == Some(entrance));
+        let named = |mark: &&Mark| entrance.is_none_or(|entrance| mark.label.as_ref() == Some(entrance));
         let positions = doors.filter(named).filter_map(|mark| mark.at);
         positions.min_by(|a, b| a.distance(from).total_cmp(&b.distance(from)))
     }
@@ -129,9 +128,7 @@ impl Floor {
         let (width, height) = (high(|p| p.x) - corner.x, high(|p| p.y) - corner.y);
         let area = i64::from(width) * i64::from(height);
         let side = ((area / SQUARES_MAX) as f64).sqrt() as i32 + 1;
-        let side = side
-            .max(width.max(height) / SIDE_SQUARES_MAX)
-            .max(SQUARE_MIN);
+        let side = side.max(width.max(height) / SIDE_SQUARES_MAX).max(SQUARE_MIN);
         let (width, height) = (width / side + 1, height / side + 1);
         let mut floor = Self {
             corner,
@@ -155,10 +152,7 @@ impl Floor {
         for at in 0..floor.obstacles.len() {
             floor.cover(floor.obstacles[at]);
         }
-        let stages = hall
-            .marks
-            .iter()
-            .filter(|mark| mark.kind == MarkKind::Stage);
+        let stages = hall.marks.iter().filter(|mark| mark.kind == MarkKind::Stage);
         floor.close(stages.map(|stage| &*stage.outline));
         floor
     }
@@ -210,18 +204,11 @@ impl Floor {
         for line in lines.filter(|_| !columns.is_empty()) {
             let first = (columns.start, line);
             let (middle, at) = (self.middle(first), self.index(first));
-            let (mut x, y) = (
-                i64::from(middle.x - obstacle.x),
-                i64::from(middle.y - obstacle.y),
-            );
+            let (mut x, y) = (i64::from(middle.x - obstacle.x), i64::from(middle.y - obstacle.y));
             for known in &mut self.factors[at..at + columns.len()] {
                 let distance = x * x + y * y;
                 if distance < gap {
-                    let factor = if distance < closed {
-                        CLOSED_COST
-                    } else {
-                        GAP_COST
-                    };
+                    let factor = if distance < closed { CLOSED_COST } else { GAP_COST };
                     *known = (*known).max(factor);
                 }
                 x += i64::from(self.side);
@@ -278,9 +265,7 @@ impl Floor {
         for outline in outlines {
             let ends = outline.iter().cycle().skip(1);
             let sides = outline.iter().zip(ends);
-            let mut crossings: Vec<usize> = sides
-                .flat_map(|(from, to)| self.crossings(*from, *to))
-                .collect();
+            let mut crossings: Vec<usize> = sides.flat_map(|(from, to)| self.crossings(*from, *to)).collect();
             crossings.sort_unstable();
             let (pairs, _) = crossings.as_chunks();
             spans.extend(pairs.iter().map(|&[from, to]| (from, to)));
@@ -336,12 +321,7 @@ impl Floor {
 
     /// Returns the step from each square to its predecessor, and the cheapest entry of each chair. `entries` are sorted, and have the numbers of
     /// their chairs.
-    fn search(
-        &self,
-        start: Square,
-        entries: &[(Square, usize)],
-        chairs: usize,
-    ) -> (Vec<[i8; 2]>, Vec<Option<Square>>) {
+    fn search(&self, start: Square, entries: &[(Square, usize)], chairs: usize) -> (Vec<[i8; 2]>, Vec<Option<Square>>) {
         let bounds = |axis: fn(&(Square, usize)) -> i32| {
             let values = || entries.iter().map(axis);
             (values().min().unwrap_or(0), values().max().unwrap_or(0))
@@ -349,8 +329,7 @@ impl Floor {
         let (columns, lines) = (bounds(|it| it.0.0), bounds(|it| it.0.1));
         // What the way costs at least from a square to the rectangle round the entries.
         let rest = |square: Square| {
-            let outside =
-                |at: i32, (low, high): (i32, i32)| (low - at).max(at - high).max(0) as u32;
+            let outside = |at: i32, (low, high): (i32, i32)| (low - at).max(at - high).max(0) as u32;
             let (x, y) = (outside(square.0, columns), outside(square.1, lines));
             x.max(y) * STEP + x.min(y) * (DIAGONAL - STEP)
         };
@@ -376,13 +355,10 @@ impl Floor {
                 }
             }
             let at = self.index(square);
-            let is_inner =
-                (1..self.width - 1).contains(&square.0) && (1..self.height - 1).contains(&square.1);
+            let is_inner = (1..self.width - 1).contains(&square.0) && (1..self.height - 1).contains(&square.1);
             for (x, y, length) in STEPS {
                 let next = (square.0 + x, square.1 + y);
-                if !is_inner
-                    && (!(0..self.width).contains(&next.0) || !(0..self.height).contains(&next.1))
-                {
+                if !is_inner && (!(0..self.width).contains(&next.0) || !(0..self.height).contains(&next.1)) {
                     continue;
                 }
                 let at = at.wrapping_add_signed((y * self.width + x) as isize);
@@ -406,12 +382,9 @@ impl Floor {
         let mut corners: Vec<Point> = way.first().copied().into_iter().collect();
         let mut parts = vec![(0, way.len().saturating_sub(1))];
         while let Some((start, end)) = parts.pop() {
-            let distances =
-                (start + 1..end).map(|at| (at, distance_to_line(way[at], way[start], way[end])));
+            let distances = (start + 1..end).map(|at| (at, distance_to_line(way[at], way[start], way[end])));
             match distances.max_by(|a, b| a.1.total_cmp(&b.1)) {
-                Some((at, distance))
-                    if distance > TOLERANCE || self.touches(way[start], way[end], way) =>
-                {
+                Some((at, distance)) if distance > TOLERANCE || self.touches(way[start], way[end], way) => {
                     parts.extend([(at, end), (start, at)]);
                 }
                 _ if start == end => {}

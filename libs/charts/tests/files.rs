@@ -11,9 +11,7 @@ fn hall(file: &[u8], stage: Option<Side>) -> Result<String, String> {
         stage,
         ..Options::default()
     };
-    let hall = read(file, &options)
-        .map_err(|faults| faults.to_string())?
-        .hall;
+    let hall = read(file, &options).map_err(|faults| faults.to_string())?.hall;
     let sections = hall.sections.iter().map(|section| {
         let Places::Seated { rows, .. } = &section.places else {
             return section.name.clone();
@@ -35,21 +33,14 @@ fn hall(file: &[u8], stage: Option<Side>) -> Result<String, String> {
 
 fn all_are_read(cases: &[(&str, &str)]) {
     for (file, expected) in cases {
-        assert_eq!(
-            hall(file.as_bytes(), None).as_deref(),
-            Ok(*expected),
-            "{file}"
-        );
+        assert_eq!(hall(file.as_bytes(), None).as_deref(), Ok(*expected), "{file}");
     }
 }
 
 fn all_are_refused(cases: &[(&str, &str)]) {
     for (file, expected) in cases {
         let refusal = hall(file.as_bytes(), None).expect_err(file);
-        assert!(
-            refusal.contains(expected),
-            "{file}\n{refusal}\nexpected: {expected}"
-        );
+        assert!(refusal.contains(expected), "{file}\n{refusal}\nexpected: {expected}");
     }
 }
 
@@ -57,10 +48,7 @@ fn all_are_refused(cases: &[(&str, &str)]) {
 fn tables_are_read_as_people_keep_them() {
     all_are_read(&[
         ("row,number\nA,1\nA,2", "Seats A: 1 2"),
-        (
-            "sep=;\r\nReihe;Platz\r\nA;1\r\nA;2\r\n;;\r\n",
-            "Seats A: 1 2",
-        ),
+        ("sep=;\r\nReihe;Platz\r\nA;1\r\nA;2\r\n;;\r\n", "Seats A: 1 2"),
         ("Row\tSeat\nA\t1\nA\t2", "Seats A: 1 2"),
         (
             "Town hall, great room\n\nSection,Row,Seat No.,Remarks\nStalls,A,1,\nStalls,A,2,",
@@ -70,10 +58,7 @@ fn tables_are_read_as_people_keep_them() {
         ("Seat\nA1\nA2\nB1", "Seats A: 1 2, B: 1"),
         ("Row,Seats\nA,1-3\nB,5-6", "Seats A: 1 2 3, B: 5 6"),
         ("Row,Number of seats\nA,3\nB,2", "Seats A: 1 2 3, B: 1 2"),
-        (
-            "Reihe,Platz\nReihe 1,Platz 1\nReihe 1,Platz 2",
-            "Seats 1: 1 2",
-        ),
+        ("Reihe,Platz\nReihe 1,Platz 1\nReihe 1,Platz 2", "Seats 1: 1 2"),
         (
             "row,number\nBox 1,1\nBox 10,1\nBox 2,1",
             "Seats Box 1: 1, Box 2: 1, Box 10: 1",
@@ -87,10 +72,7 @@ fn tables_are_read_as_people_keep_them() {
         // A printed list repeats its header.
         ("row,number\nA,1\nrow,number\nA,2", "Seats A: 1 2"),
         // Numbers in natural order, with an aisle where they jump.
-        (
-            "row,number\n10,1\n2,12\n2,2\n2,1\n2,11",
-            "Seats 2: 1 2 | 11 12, 10: 1",
-        ),
+        ("row,number\n10,1\n2,12\n2,2\n2,1\n2,11", "Seats 2: 1 2 | 11 12, 10: 1"),
     ]);
 }
 
@@ -105,26 +87,14 @@ fn tables_that_can_mean_two_things_are_refused_with_the_line() {
             "row,number\nA,1\nA,2\nA,4\n,3",
             "line 5: this is the number of the seats above",
         ),
-        (
-            "row,number\nA,02. Jan",
-            "line 2: \"02. Jan\" looks like a date",
-        ),
+        ("row,number\nA,02. Jan", "line 2: \"02. Jan\" looks like a date"),
         (
             "row,number,x,y\nA,1,950,0\nA,2,1.050,0",
             "\"1.050\": write positions without",
         ),
-        (
-            "row,number\nA,",
-            "line 2: the number of the seat is missing",
-        ),
-        (
-            "row,number\nA,1\nA,1",
-            "two chairs of the row have this number",
-        ),
-        (
-            "row,number\nNaN,1",
-            "line 2: \"NaN\" stands where a value is missing",
-        ),
+        ("row,number\nA,", "line 2: the number of the seat is missing"),
+        ("row,number\nA,1\nA,1", "two chairs of the row have this number"),
+        ("row,number\nNaN,1", "line 2: \"NaN\" stands where a value is missing"),
         ("guests,food\n3,soup", "no line names the columns"),
     ]);
 }
@@ -165,11 +135,7 @@ fn two_rows(beside: &str) -> String {
             75 + number * 25
         )
     };
-    let rows = [("B", 100), ("A", 130)].map(|(row, y)| {
-        (1..=3)
-            .map(|number| chair(row, y, number))
-            .collect::<String>()
-    });
+    let rows = [("B", 100), ("A", 130)].map(|(row, y)| (1..=3).map(|number| chair(row, y, number)).collect::<String>());
     drawing(&(rows.concat() + beside))
 }
 
@@ -272,18 +238,11 @@ fn labels_of_pretix_are_what_its_tickets_say() {
             r#""row_number": "7", "row_label": "Reihe %s", "seat_label": "Platz %s""#,
             "ชั้น 1 7: 1 2",
         ),
-        (
-            r#""row_number": "7", "row_label": "Box %s""#,
-            "ชั้น 1 Box 7: 1 2",
-        ),
+        (r#""row_number": "7", "row_label": "Box %s""#, "ชั้น 1 Box 7: 1 2"),
         // The same label on both chairs.
         (r#""row_number": "7", "seat_label": "Stool""#, "ชั้น 1 7: 1 2"),
     ] {
         let row = format!(r#"{{{labels}, "position": {{"x": 0, "y": 0}}, "seats": {seats}}}"#);
-        assert_eq!(
-            hall(plan(&row).as_bytes(), None).as_deref(),
-            Ok(expected),
-            "{labels}"
-        );
+        assert_eq!(hall(plan(&row).as_bytes(), None).as_deref(), Ok(expected), "{labels}");
     }
 }

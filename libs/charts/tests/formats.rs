@@ -13,8 +13,8 @@ fn exported_plans_can_be_imported_again() {
     for format in Format::ALL {
         let exported = export(format, &chart, &hall);
         assert_eq!(Format::guess(&exported.text), format);
-        let (_, again) = import(format, &exported.text, "Old Theatre")
-            .unwrap_or_else(|faults| panic!("{format:?}: {faults}"));
+        let (_, again) =
+            import(format, &exported.text, "Old Theatre").unwrap_or_else(|faults| panic!("{format:?}: {faults}"));
         let facts = |hall: &Hall| {
             let sections = hall
                 .sections
@@ -25,11 +25,7 @@ fn exported_plans_can_be_imported_again() {
             sections
         };
         assert_eq!(facts(&again), facts(&hall), "{format:?}");
-        assert_eq!(
-            exported.lost.is_empty(),
-            format == Format::Usher,
-            "{format:?}"
-        );
+        assert_eq!(exported.lost.is_empty(), format == Format::Usher, "{format:?}");
     }
 }
 
@@ -72,27 +68,18 @@ fn faults_are_refused_with_their_place() {
             "block Hall, row A, seat 1: two chairs of the row have this number",
         ),
         (
-            fault(
-                &row(1, "line"),
-                json!({"from": [200, 310], "to": [400, 310]}),
-            ),
+            fault(&row(1, "line"), json!({"from": [200, 310], "to": [400, 310]})),
             "block Hall, row B, seat 1: stands 10 cm from Hall, row A, seat 1",
         ),
         (
-            fault(
-                &row(1, "line"),
-                json!({"from": [900, 400], "to": [1100, 400]}),
-            ),
+            fault(&row(1, "line"), json!({"from": [900, 400], "to": [1100, 400]})),
             "block Hall, row B, seat 4: the chair is outside the hall's size",
         ),
         (
             fault(&row(1, "count"), json!(0)),
             "block Hall, row B: count must be 1 to 2000",
         ),
-        (
-            fault(rows, json!([])),
-            "block Hall: a block needs rows, or a capacity",
-        ),
+        (fault(rows, json!([])), "block Hall: a block needs rows, or a capacity"),
         (fault("/usher_chart", json!(2)), "usher_chart is 2"),
         (
             fault("/blocks/0/name", json!("A/B")),
@@ -118,9 +105,7 @@ fn companions_have_to_name_each_other() {
         refused,
         "block Hall, row A, seat 1: names 2 as its companion, which does not name it"
     );
-    chart.blocks[0].rows[0]
-        .seats
-        .insert("2".to_owned(), note("1"));
+    chart.blocks[0].rows[0].seats.insert("2".to_owned(), note("1"));
     assert!(Hall::new(&chart).is_ok());
 }
 
@@ -128,33 +113,14 @@ fn companions_have_to_name_each_other() {
 fn tables_and_drawings_with_faults_are_refused() {
     for (format, text, expected) in [
         (Format::Csv, "shelf,box\nx,y", "no line names the columns"),
-        (
-            Format::Csv,
-            "row,number,x,y\nA,1,left,2",
-            "line 2: x is \"left\"",
-        ),
-        (
-            Format::Csv,
-            "row,number,flags\nA,1,throne",
-            "\"throne\" is no feature",
-        ),
+        (Format::Csv, "row,number,x,y\nA,1,left,2", "line 2: x is \"left\""),
+        (Format::Csv, "row,number,flags\nA,1,throne", "\"throne\" is no feature"),
         (Format::Csv, "row,number\n", "the plan has no chairs"),
-        (
-            Format::Svg,
-            "<svg><circle cx='1' cy='1'/></svg>",
-            "data-seat",
-        ),
+        (Format::Svg, "<svg><circle cx='1' cy='1'/></svg>", "data-seat"),
         (Format::Svg, "<svg><g></svg>", "no SVG drawing"),
-        (
-            Format::Pretix,
-            "{\"name\": \"Hall\"}",
-            "missing field `zones`",
-        ),
+        (Format::Pretix, "{\"name\": \"Hall\"}", "missing field `zones`"),
     ] {
         let refused = import(format, text, "Hall").expect_err(text).to_string();
-        assert!(
-            refused.contains(expected),
-            "{refused}\nexpected: {expected}"
-        );
+        assert!(refused.contains(expected), "{refused}\nexpected: {expected}");
     }
 }

@@ -21,16 +21,12 @@ fn halls() -> Vec<Hall> {
 #[test]
 fn the_examples_have_the_size_that_their_names_promise() {
     let capacity = |example: Example| -> u32 {
-        let hall =
-            Hall::new(&example.chart()).unwrap_or_else(|faults| panic!("{example:?}: {faults}"));
+        let hall = Hall::new(&example.chart()).unwrap_or_else(|faults| panic!("{example:?}: {faults}"));
         hall.sections.iter().map(Section::capacity).sum()
     };
     for (example, expected) in Example::ALL.into_iter().zip([600, 1_251, 15_000, 70_000]) {
         let places = capacity(example);
-        assert!(
-            places.abs_diff(expected) <= expected / 50,
-            "{example:?}: {places}"
-        );
+        assert!(places.abs_diff(expected) <= expected / 50, "{example:?}: {places}");
     }
 }
 
@@ -38,19 +34,12 @@ fn the_examples_have_the_size_that_their_names_promise() {
 fn neighbouring_cells_are_chairs_side_by_side() {
     for hall in halls() {
         for section in &hall.sections {
-            let Places::Seated {
-                rows,
-                seats_per_row,
-            } = &section.places
-            else {
+            let Places::Seated { rows, seats_per_row } = &section.places else {
                 continue;
             };
             for row in rows {
                 let place = format!("{}, {}, row {}", hall.name, section.name, row.label);
-                assert!(
-                    row.chairs.iter().all(|chair| chair.column < *seats_per_row),
-                    "{place}"
-                );
+                assert!(row.chairs.iter().all(|chair| chair.column < *seats_per_row), "{place}");
                 for pair in row.chairs.windows(2) {
                     assert!(pair[0].column < pair[1].column, "{place}");
                     let (dx, dy) = (pair[0].at.x - pair[1].at.x, pair[0].at.y - pair[1].at.y);
@@ -72,9 +61,7 @@ fn painted(hall: &Hall) -> BTreeSet<String> {
     let chairs = hall.sections.iter().flat_map(|section| {
         let block = &hall.block_of(section).name;
         section.chairs().map(move |(row, chair)| {
-            let (row, _) = section
-                .chair(row, chair.column)
-                .expect("the chair has a cell");
+            let (row, _) = section.chair(row, chair.column).expect("the chair has a cell");
             format!("{block} {} {}", row.label, chair.number)
         })
     });
@@ -129,9 +116,7 @@ fn a_way_leads_from_the_door_along_the_aisles() {
     assert!(ways.len() > 5, "{ways:?}");
     assert_eq!(hall.ways(section, ways[0].0), ways);
     let (_, way) = ways.iter().find(|way| way.0 == chair).expect("its way");
-    let door = hall
-        .door_of(section, chair.at)
-        .expect("the stalls have a door");
+    let door = hall.door_of(section, chair.at).expect("the stalls have a door");
     assert_eq!((way.first(), way.last()), (Some(&door), Some(&chair.at)));
     // Longer than the straight line, because chairs are in the way.
     assert!((4..=12).contains(&way.len()), "{way:?}");

@@ -38,10 +38,7 @@ fn read(format: Format, text: &str) -> Result<u32, String> {
 
 fn refused(format: Format, text: &str, expected: &str) {
     let refusal = read(format, text).expect_err(expected);
-    assert!(
-        refusal.contains(expected),
-        "{refusal:.500}\nexpected: {expected}"
-    );
+    assert!(refusal.contains(expected), "{refusal:.500}\nexpected: {expected}");
     assert!(refusal.len() < 100_000, "{} bytes", refusal.len());
 }
 
@@ -64,8 +61,7 @@ fn line(label: usize, y: usize, count: usize) -> Value {
 fn chairs_are_counted_before_they_are_calculated() {
     let _alone = alone();
     let hall = |rows: usize| {
-        let blocks = (0..rows / 25)
-            .map(|block| (0..25).map(move |row| line(row, (block * 25 + row) * 90, 2_000)));
+        let blocks = (0..rows / 25).map(|block| (0..25).map(move |row| line(row, (block * 25 + row) * 90, 2_000)));
         chart(&blocks.map(Iterator::collect).collect::<Vec<_>>()).to_string()
     };
     // As many as the largest stadiums have.
@@ -74,11 +70,7 @@ fn chairs_are_counted_before_they_are_calculated() {
     refused(Format::Usher, &hall(400), "at most 750000 chairs");
     refused(Format::Usher, &hall(25_000), "at most 750000 chairs");
     let table = "A,1\n".repeat(CHAIRS_MAX + 1);
-    refused(
-        Format::Csv,
-        &format!("row,number\n{table}"),
-        "at most 750000 chairs",
-    );
+    refused(Format::Csv, &format!("row,number\n{table}"), "at most 750000 chairs");
 }
 
 #[test]
@@ -95,11 +87,7 @@ fn names_are_not_copied_to_each_chair_before_their_length_is_known() {
         let row = json!({"row_number": "1", "row_label": label, "seats": seats});
         json!({"zones": [{"name": zone, "rows": [row]}]}).to_string()
     };
-    refused(
-        Format::Pretix,
-        &plan(&long, "1"),
-        "has more than 200 characters",
-    );
+    refused(Format::Pretix, &plan(&long, "1"), "has more than 200 characters");
     refused(
         Format::Pretix,
         &plan("A", &"%s".repeat(1 << 19)),
@@ -144,16 +132,8 @@ fn many_blocks_rows_and_categories_are_refused() {
         let lines: String = (0..51_000).map(line).collect();
         format!("block,row,number,category\n{lines}")
     };
-    refused(
-        Format::Csv,
-        &table(&|n| format!("{n},1,1,A\n")),
-        "at most 1000 blocks",
-    );
-    refused(
-        Format::Csv,
-        &table(&|n| format!("B,{n},1,A\n")),
-        "at most 50000 rows",
-    );
+    refused(Format::Csv, &table(&|n| format!("{n},1,1,A\n")), "at most 1000 blocks");
+    refused(Format::Csv, &table(&|n| format!("B,{n},1,A\n")), "at most 50000 rows");
     refused(
         Format::Csv,
         &table(&|n| format!("B,{},{n},C{n}\n", n % 500)),
@@ -168,10 +148,7 @@ fn lists_of_a_row_are_not_searched_for_each_chair() {
     row["line"]["to"] = json!([200_000, 0]);
     row["gaps_after"] = vec![1_000; 2_000].into();
     row["numbers"] = json!({"skip": (1..400_000).collect::<Vec<_>>()});
-    assert_eq!(
-        read(Format::Usher, &chart(&[vec![row.clone()]]).to_string()),
-        Ok(2_000)
-    );
+    assert_eq!(read(Format::Usher, &chart(&[vec![row.clone()]]).to_string()), Ok(2_000));
 
     let companions = |other: &str| json!({"companions": vec![other; 200_000]});
     row["seats"] = json!({"400000": companions("400001"), "400001": companions("400000")});
@@ -190,11 +167,7 @@ fn chairs_in_one_place_are_not_all_compared() {
     let pile = |y: i32| json!({"label": "A", "at": vec![[0, y]; 25_000], "numbers": {"start": 1}, "category": "A"});
     let mut hall = chart(&[vec![pile(0)], vec![pile(36)], vec![pile(0)]]);
     hall["blocks"][2]["floor"] = "Balcony".into();
-    refused(
-        Format::Usher,
-        &hall.to_string(),
-        "stands 0 cm from B0, row A, seat 1;",
-    );
+    refused(Format::Usher, &hall.to_string(), "stands 0 cm from B0, row A, seat 1;");
 }
 
 #[test]
@@ -207,22 +180,14 @@ fn a_row_with_an_aisle_after_each_chair_fits_into_its_grid_or_is_refused() {
         chart(&[vec![json!({"label": "A", "at": at, "category": "A"})]]).to_string()
     };
     assert_eq!(read(Format::Usher, &row(30_000)), Ok(30_000));
-    refused(
-        Format::Usher,
-        &row(70_000),
-        "a row has at most 30000 chairs",
-    );
+    refused(Format::Usher, &row(70_000), "a row has at most 30000 chairs");
 }
 
 #[test]
 fn nested_and_empty_parts_are_refused() {
     let _alone = alone();
     let drawing = "<g>".repeat(1_000_000);
-    refused(
-        Format::Svg,
-        &drawing,
-        "more than 500 elements are inside each other",
-    );
+    refused(Format::Svg, &drawing, "more than 500 elements are inside each other");
     let areas = "{},".repeat(1_300_000);
     let plan = format!("{{\"zones\": [{{\"areas\": [{areas}{{}}]}}]}}");
     refused(Format::Pretix, &plan, "at most 700000 objects and lists");
@@ -231,10 +196,7 @@ fn nested_and_empty_parts_are_refused() {
     let rows = vec![format!("{{\"row_number\":{nested},\"seats\":[]}}"); 6_000].join(",");
     let plan = format!("{{\"zones\": [{{\"rows\": [{rows}]}}]}}");
     refused(Format::Pretix, &plan, "the plan has no chairs");
-    for (columns, reason) in [
-        (16_000, "names a column twice"),
-        (900_000, "more than 16384 columns"),
-    ] {
+    for (columns, reason) in [(16_000, "names a column twice"), (900_000, "more than 16384 columns")] {
         let header = "row,".repeat(columns);
         refused(Format::Csv, &format!("{header}number\n"), reason);
     }
@@ -244,9 +206,7 @@ fn nested_and_empty_parts_are_refused() {
 fn a_way_leads_round_a_bounded_number_of_corners() {
     let _alone = alone();
     let hall = |stages: usize, corner: i32| {
-        let outline: Vec<_> = (0..500)
-            .map(|side| [side % 2 * 150_000, corner + side])
-            .collect();
+        let outline: Vec<_> = (0..500).map(|side| [side % 2 * 150_000, corner + side]).collect();
         let mut hall = chart(&[vec![line(1, 190_000, 10)]]);
         hall["marks"] = vec![json!({"kind": "stage", "outline": outline}); stages].into();
         let door = json!({"kind": "door", "label": "A", "at": [100_000, 0]});
@@ -262,11 +222,7 @@ fn a_way_leads_round_a_bounded_number_of_corners() {
         (known.door_of(section, chair.at).as_ref(), Some(&chair.at))
     );
     refused(Format::Usher, &hall(5, 0), "at most 2000 corners of stages");
-    refused(
-        Format::Usher,
-        &hall(1, i32::MAX - 1_000),
-        "from the drawing's corner",
-    );
+    refused(Format::Usher, &hall(1, i32::MAX - 1_000), "from the drawing's corner");
 }
 
 #[test]

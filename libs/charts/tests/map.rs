@@ -39,17 +39,10 @@ fn the_map_of_a_stadium_contains_every_chair_in_few_bytes() {
     let hall = Hall::new(&Example::Stadium.chart()).expect("an example");
     let document = hall.map();
     let map: Value = serde_json::from_slice(&document).expect("JSON");
-    for (section, drawn) in hall
-        .sections
-        .iter()
-        .zip(map["sections"].as_array().expect("a list"))
-    {
+    for (section, drawn) in hall.sections.iter().zip(map["sections"].as_array().expect("a list")) {
         let rows = drawn["rows"].as_array().expect("rows").iter();
         let drawn: Vec<_> = rows.flat_map(decoded).collect();
-        let known: Vec<_> = section
-            .chairs()
-            .map(|(_, chair)| (chair.column, chair.at))
-            .collect();
+        let known: Vec<_> = section.chairs().map(|(_, chair)| (chair.column, chair.at)).collect();
         assert_eq!(drawn, known, "{}", section.name);
     }
     let mut compressed = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::best());

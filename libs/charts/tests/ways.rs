@@ -15,8 +15,7 @@ const SMALL_HALL: usize = 3_000;
 
 fn seats(hall: &Hall) -> Vec<(&Section, &Chair)> {
     let sections = hall.sections.iter();
-    let seats =
-        sections.flat_map(|section| section.chairs().map(move |(_, chair)| (section, chair)));
+    let seats = sections.flat_map(|section| section.chairs().map(move |(_, chair)| (section, chair)));
     seats.collect()
 }
 
@@ -42,10 +41,7 @@ fn walls<'a>(hall: &'a Hall, section: &Section) -> impl Iterator<Item = [Point; 
 }
 
 fn minus(a: Point, b: Point) -> (f64, f64) {
-    (
-        f64::from(a.x) - f64::from(b.x),
-        f64::from(a.y) - f64::from(b.y),
-    )
+    (f64::from(a.x) - f64::from(b.x), f64::from(a.y) - f64::from(b.y))
 }
 
 /// On which side of a line a point is.
@@ -78,8 +74,7 @@ fn a_way_crosses_no_chair() {
         let seats = seats(&hall);
         let mut failures = Vec::new();
         // Far apart, and in no fixed distance to the ends of rows.
-        let chosen = (0..WAYS)
-            .map(|number| seats[(number * 7_919 + number * seats.len() / WAYS) % seats.len()]);
+        let chosen = (0..WAYS).map(|number| seats[(number * 7_919 + number * seats.len() / WAYS) % seats.len()]);
         let mut ways = Vec::new();
         for (section, chair) in chosen {
             let row = hall.ways(section, chair);
@@ -90,14 +85,10 @@ fn a_way_crosses_no_chair() {
         for (section, (chair, way)) in ways {
             assert_eq!(way.last(), Some(&chair.at), "{example:?}");
             let parts: Vec<[Point; 2]> = way.windows(2).map(|part| [part[0], part[1]]).collect();
-            let is_crossed = |wall: &[Point; 2]| {
-                !wall.contains(&chair.at) && parts.iter().any(|part| crosses(*part, *wall))
-            };
+            let is_crossed =
+                |wall: &[Point; 2]| !wall.contains(&chair.at) && parts.iter().any(|part| crosses(*part, *wall));
             if let Some(wall) = walls(&hall, section).find(is_crossed) {
-                failures.push(format!(
-                    "{} {}: {way:?} crosses {wall:?}",
-                    section.name, chair.number
-                ));
+                failures.push(format!("{} {}: {way:?} crosses {wall:?}", section.name, chair.number));
             }
             drawn.push((example.name(), way));
         }

@@ -56,11 +56,7 @@ impl Connection {
     }
 
     /// Sends a request and waits for the whole answer, at most `deadline`.
-    pub async fn call(
-        &mut self,
-        request: &Request<'_>,
-        deadline: Duration,
-    ) -> Result<Reply<'_>, Error> {
+    pub async fn call(&mut self, request: &Request<'_>, deadline: Duration) -> Result<Reply<'_>, Error> {
         self.render(request);
         let head = timeout(deadline, self.exchange())
             .await
@@ -103,8 +99,7 @@ impl Connection {
             if !headers.starts_with(FORM) {
                 out.extend_from_slice(b"Content-Type: application/json\r\n");
             }
-            write!(out, "Content-Length: {}\r\n", body.len())
-                .expect("writing to memory cannot fail");
+            write!(out, "Content-Length: {}\r\n", body.len()).expect("writing to memory cannot fail");
         }
         out.extend_from_slice(b"\r\n");
         out.extend_from_slice(body);

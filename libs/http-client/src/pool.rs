@@ -34,9 +34,7 @@ impl Answer {
         struct Problem {
             error: String,
         }
-        self.json::<Problem>()
-            .map(|problem| problem.error)
-            .unwrap_or_default()
+        self.json::<Problem>().map(|problem| problem.error).unwrap_or_default()
     }
 }
 
@@ -68,15 +66,12 @@ impl Pool {
         let idle = self.idle().pop();
         let mut connection = idle.unwrap_or_else(|| Connection::new(self.target.clone()));
         let start = Instant::now();
-        let answer = connection
-            .call(request, deadline)
-            .await
-            .map(|reply| Answer {
-                status: reply.status,
-                retry_after: reply.retry_after,
-                body: reply.body.to_vec(),
-                took: start.elapsed(),
-            });
+        let answer = connection.call(request, deadline).await.map(|reply| Answer {
+            status: reply.status,
+            retry_after: reply.retry_after,
+            body: reply.body.to_vec(),
+            took: start.elapsed(),
+        });
         match answer {
             Ok(answer) => {
                 self.idle().push(connection);

@@ -26,10 +26,7 @@ impl<'a> Reply<'a> {
         let head = std::str::from_utf8(self.head).ok()?;
         head.lines().skip(1).find_map(|line| {
             let (known, value) = line.split_once(':')?;
-            known
-                .trim()
-                .eq_ignore_ascii_case(name)
-                .then(|| value.trim())
+            known.trim().eq_ignore_ascii_case(name).then(|| value.trim())
         })
     }
 }
@@ -59,9 +56,7 @@ pub(super) struct Head {
 pub(super) fn parse_head(bytes: &[u8]) -> Result<Option<Head>, Error> {
     let mut headers = [httparse::EMPTY_HEADER; 64];
     let mut response = httparse::Response::new(&mut headers);
-    let parsed = response
-        .parse(bytes)
-        .map_err(|_| Error::Malformed { what: "head" })?;
+    let parsed = response.parse(bytes).map_err(|_| Error::Malformed { what: "head" })?;
     let Status::Complete(head_bytes) = parsed else {
         if bytes.len() > HEAD_BYTES_MAX {
             return Err(Error::Malformed {
@@ -84,9 +79,7 @@ pub(super) fn parse_head(bytes: &[u8]) -> Result<Option<Head>, Error> {
     for header in response.headers.iter() {
         let value = || std::str::from_utf8(header.value).unwrap_or_default().trim();
         if header.name.eq_ignore_ascii_case("content-length") {
-            let length = value()
-                .parse()
-                .map_err(|_| Error::Malformed { what: "length" })?;
+            let length = value().parse().map_err(|_| Error::Malformed { what: "length" })?;
             // A 304 may tell the length that a 200 would have had.
             if status != 304 && head.framing != Framing::Chunked {
                 head.framing = Framing::Length(length);

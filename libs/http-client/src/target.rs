@@ -41,28 +41,17 @@ impl fmt::Display for Target {
 
 impl Target {
     /// A server that is called over TLS and whose certificate has to name `server_name`.
-    pub fn with_tls(
-        address: SocketAddr,
-        server_name: ServerName<'static>,
-        config: Arc<ClientConfig>,
-    ) -> Self {
+    pub fn with_tls(address: SocketAddr, server_name: ServerName<'static>, config: Arc<ClientConfig>) -> Self {
         Self {
             address,
-            tls: Some(Tls {
-                server_name,
-                config,
-            }),
+            tls: Some(Tls { server_name, config }),
         }
     }
 
     pub(super) async fn connect(&self) -> io::Result<Stream> {
         let stream = TcpStream::connect(self.address).await?;
         stream.set_nodelay(true)?;
-        let Some(Tls {
-            server_name,
-            config,
-        }) = &self.tls
-        else {
+        let Some(Tls { server_name, config }) = &self.tls else {
             return Ok(Stream::Plain(stream));
         };
         let connector = TlsConnector::from(config.clone());
@@ -78,11 +67,7 @@ pub(super) enum Stream {
 }
 
 impl AsyncRead for Stream {
-    fn poll_read(
-        self: Pin<&mut Self>,
-        cx: &mut Context<'_>,
-        buf: &mut ReadBuf<'_>,
-    ) -> Poll<io::Result<()>> {
+    fn poll_read(self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
         match self.get_mut() {
             Self::Plain(stream) => Pin::new(stream).poll_read(cx, buf),
             Self::Tls(stream) => Pin::new(stream).poll_read(cx, buf),
@@ -91,11 +76,7 @@ impl AsyncRead for Stream {
 }
 
 impl AsyncWrite for Stream {
-    fn poll_write(
-        self: Pin<&mut Self>,
-        cx: &mut Context<'_>,
-        buf: &[u8],
-    ) -> Poll<io::Result<usize>> {
+    fn poll_write(self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &[u8]) -> Poll<io::Result<usize>> {
         match self.get_mut() {
             Self::Plain(stream) => Pin::new(stream).poll_write(cx, buf),
             Self::Tls(stream) => Pin::new(stream).poll_write(cx, buf),

@@ -65,17 +65,11 @@ async fn every_framing_is_read_over_one_connection_and_a_closed_one_is_reopened(
     );
     let reply = connection.call(&request, SOON).await.unwrap();
     assert_eq!((reply.status, reply.body), (200, &b"abcdefg"[..]));
-    let reply = connection
-        .call(&Request::post("/x", b"{}"), SOON)
-        .await
-        .unwrap();
+    let reply = connection.call(&Request::post("/x", b"{}"), SOON).await.unwrap();
     assert_eq!((reply.status, reply.retry_after), (503, Some(2)));
     assert_eq!(connection.call(&request, SOON).await.unwrap().status, 304);
     let error = connection.call(&request, SOON).await.unwrap_err();
-    assert!(
-        matches!(error, Error::Closed) && !error.is_unsent(),
-        "{error}"
-    );
+    assert!(matches!(error, Error::Closed) && !error.is_unsent(), "{error}");
     assert_eq!(connection.call(&request, SOON).await.unwrap().status, 204);
 }
 
@@ -89,15 +83,8 @@ async fn a_slow_server_meets_the_deadline_and_a_missing_one_is_known_to_be_unrea
         .unwrap_err();
     assert!(matches!(error, Error::Deadline) && !error.is_unsent());
 
-    let gone = TcpListener::bind("127.0.0.1:0")
-        .await
-        .unwrap()
-        .local_addr()
-        .unwrap();
-    let error = Connection::new(gone)
-        .call(&Request::get("/"), SOON)
-        .await
-        .unwrap_err();
+    let gone = TcpListener::bind("127.0.0.1:0").await.unwrap().local_addr().unwrap();
+    let error = Connection::new(gone).call(&Request::get("/"), SOON).await.unwrap_err();
     assert!(error.is_unsent(), "{error}");
 }
 
@@ -119,8 +106,7 @@ async fn a_pool_serves_more_callers_than_it_has_connections() {
 #[tokio::test]
 async fn an_answer_above_the_limit_is_refused_in_every_framing() {
     const LENGTH: &str = "HTTP/1.1 200 OK\r\nContent-Length: 13\r\n\r\n0123456789abc";
-    const CHUNKED: &str =
-        "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nd\r\n0123456789abc\r\n0\r\n\r\n";
+    const CHUNKED: &str = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nd\r\n0123456789abc\r\n0\r\n\r\n";
     const TO_THE_END: &str = "HTTP/1.1 200 OK\r\nConnection: close\r\n\r\n0123456789abc";
     let address = server(&[LENGTH, CHUNKED, LENGTH, CHUNKED, TO_THE_END]).await;
     let request = Request::get("/");

@@ -96,10 +96,7 @@ impl Folder {
     fn add_language(&mut self, file: &File) -> Result<String, FileError> {
         let id = file.language.parse::<LanguageIdentifier>().ok();
         let Some(id) = id.filter(|id| id.language.as_str().len() <= 3) else {
-            let reason = format!(
-                "{} is not a language code such as nl or pt-BR",
-                file.language
-            );
+            let reason = format!("{} is not a language code such as nl or pt-BR", file.language);
             return Err(FileError::new(&file.path, reason));
         };
         let code = id.to_string();

@@ -132,10 +132,7 @@ pub fn price(language: Language, amount: u64, currency: &str) -> String {
 pub fn signed_price(language: Language, amount: i128, currency: &str) -> String {
     let sign = if amount < 0 { "-" } else { "" };
     let size = u64::try_from(amount.unsigned_abs()).unwrap_or(u64::MAX);
-    format!(
-        "{sign}{}",
-        price(language, size, &currency.to_ascii_uppercase())
-    )
+    format!("{sign}{}", price(language, size, &currency.to_ascii_uppercase()))
 }
 
 /// The price of a ticket: as [`price`], or `free`. `ticketPrice` in `web/assets/shop/page.js` writes the same in browsers.
@@ -159,8 +156,8 @@ pub fn decimal(amount: u64, currency: &str) -> String {
 /// Number of decimals of a currency's minor unit (ISO 4217).
 pub fn decimals(currency: &str) -> u32 {
     match currency {
-        "BIF" | "CLP" | "DJF" | "GNF" | "ISK" | "JPY" | "KMF" | "KRW" | "PYG" | "RWF" | "UGX"
-        | "UYI" | "VND" | "VUV" | "XAF" | "XOF" | "XPF" => 0,
+        "BIF" | "CLP" | "DJF" | "GNF" | "ISK" | "JPY" | "KMF" | "KRW" | "PYG" | "RWF" | "UGX" | "UYI" | "VND"
+        | "VUV" | "XAF" | "XOF" | "XPF" => 0,
         "BHD" | "IQD" | "JOD" | "KWD" | "LYD" | "OMR" | "TND" => 3,
         "CLF" | "UYW" => 4,
         _ => 2,
@@ -202,10 +199,7 @@ impl LocalTime {
     }
 
     fn named_day(&self, pattern: Message<3>, weekday: Message<1>, month: Message<1>) -> String {
-        let weekday = fill(
-            weekday,
-            &[&self.time.weekday().to_monday_one_offset().to_string()],
-        );
+        let weekday = fill(weekday, &[&self.time.weekday().to_monday_one_offset().to_string()]);
         let month = fill(month, &[&self.time.month().to_string()]);
         fill(pattern, &[&weekday, &self.time.day().to_string(), &month])
     }
@@ -260,10 +254,7 @@ impl LocalTime {
     /// `Friday 18 December 2026`.
     pub fn date(&self, language: Language) -> String {
         let year = self.time.year().to_string();
-        fill(
-            FormatTexts::of(language).date,
-            &[&self.day(language), &year],
-        )
+        fill(FormatTexts::of(language).date, &[&self.day(language), &year])
     }
 
     /// `20:10`, or `20:10 UTC`. If the clock shows the same time twice in that night, words follow that say which one it is.
@@ -394,10 +385,7 @@ mod tests {
             time.as_millisecond().unsigned_abs()
         };
         let winter = LocalTime::new(at("2026-12-18T20:10:00Z"), "Europe/Berlin");
-        assert_eq!(
-            winter.date_and_clock(Language::EN),
-            "Friday 18 December 2026, 21:10"
-        );
+        assert_eq!(winter.date_and_clock(Language::EN), "Friday 18 December 2026, 21:10");
         assert_eq!(winter.day(Language::DE), "Freitag, 18. Dezember");
         assert_eq!(winter.rfc3339(), "2026-12-18T21:10:00+01:00");
         assert_eq!(winter.short(Language::EN, 2026), "Fri 18 Dec, 21:10");
@@ -418,11 +406,7 @@ mod tests {
         );
         // 02:30 comes twice in the night in which summer time ends.
         let night = |text| LocalTime::new(at(text), "Europe/Berlin").clock(Language::DE);
-        let twice = [
-            "2027-10-31T00:30:00Z",
-            "2027-10-31T01:30:00Z",
-            "2027-10-31T02:30:00Z",
-        ];
+        let twice = ["2027-10-31T00:30:00Z", "2027-10-31T01:30:00Z", "2027-10-31T02:30:00Z"];
         assert_eq!(
             twice.map(night),
             [

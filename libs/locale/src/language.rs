@@ -88,8 +88,7 @@ impl Language {
     }
 
     fn regions(self) -> &'static [Region] {
-        static REGIONS: [OnceLock<Vec<Region>>; LANGUAGES_MAX] =
-            [const { OnceLock::new() }; LANGUAGES_MAX];
+        static REGIONS: [OnceLock<Vec<Region>>; LANGUAGES_MAX] = [const { OnceLock::new() }; LANGUAGES_MAX];
         REGIONS[self.position()].get_or_init(|| numbers::regions(self.without_region().code()))
     }
 
@@ -106,8 +105,7 @@ impl Language {
     }
 
     pub(crate) fn numbers(self) -> &'static NumberFormat {
-        static FORMATS: [OnceLock<NumberFormat>; LANGUAGES_MAX] =
-            [const { OnceLock::new() }; LANGUAGES_MAX];
+        static FORMATS: [OnceLock<NumberFormat>; LANGUAGES_MAX] = [const { OnceLock::new() }; LANGUAGES_MAX];
         match self.region() {
             Some(region) => &region.format,
             None => FORMATS[self.position()].get_or_init(|| self.own_numbers()),
@@ -151,9 +149,7 @@ impl Language {
                 let id: unic_langid::LanguageIdentifier = code.parse().ok()?;
                 PluralRules::create(id, PluralRuleType::CARDINAL).ok()
             };
-            Language::all()
-                .map(|it| prefixes(it.code()).find_map(create))
-                .collect()
+            Language::all().map(|it| prefixes(it.code()).find_map(create)).collect()
         });
         match RULES[self.position()].as_ref().map(|it| it.select(number)) {
             Some(Ok(PluralCategory::ZERO)) => "zero",

@@ -57,9 +57,7 @@ impl Translation {
                     Expression::Select { selector, variants } => {
                         let value = self.value(selector, values);
                         let count = number(&value);
-                        let matching = variants
-                            .iter()
-                            .find(|it| self.matches(&it.key, &value, count));
+                        let matching = variants.iter().find(|it| self.matches(&it.key, &value, count));
                         let chosen = matching.or_else(|| variants.iter().find(|it| it.default));
                         let chosen = chosen.expect("the parser demands a default variant");
                         self.write(&chosen.value, values, number, text);
@@ -71,21 +69,13 @@ impl Translation {
 
     fn matches(&self, key: &VariantKey<&str>, text: &str, number: Option<u32>) -> bool {
         match (key, number) {
-            (VariantKey::Identifier { name }, Some(number)) => {
-                *name == self.language.plural_category(number)
-            }
+            (VariantKey::Identifier { name }, Some(number)) => *name == self.language.plural_category(number),
             (VariantKey::Identifier { name }, None) => *name == text,
-            (VariantKey::NumberLiteral { value }, _) => {
-                value.parse().is_ok_and(|key| Some(key) == number)
-            }
+            (VariantKey::NumberLiteral { value }, _) => value.parse().is_ok_and(|key| Some(key) == number),
         }
     }
 
-    fn value<'a>(
-        &self,
-        inline: &InlineExpression<&'static str>,
-        values: &[&'a str],
-    ) -> Cow<'a, str> {
+    fn value<'a>(&self, inline: &InlineExpression<&'static str>, values: &[&'a str]) -> Cow<'a, str> {
         match inline {
             InlineExpression::StringLiteral { value } => unescape_unicode_to_string(value),
             InlineExpression::VariableReference { id } => {
@@ -98,9 +88,7 @@ impl Translation {
 
     /// See [`Message::template`].
     fn build_template(&self) -> String {
-        let marks: Vec<_> = (0..self.variables.len())
-            .map(|at| format!("{{{at}}}"))
-            .collect();
+        let marks: Vec<_> = (0..self.variables.len()).map(|at| format!("{{{at}}}")).collect();
         let marks: Vec<&str> = marks.iter().map(String::as_str).collect();
         for (selector, mark) in marks.iter().enumerate() {
             let mut forms: BTreeMap<String, Vec<u32>> = BTreeMap::new();

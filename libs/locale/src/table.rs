@@ -24,17 +24,13 @@ pub struct Table {
 impl Table {
     /// Whether the language, or a more general one, has this file.
     pub fn is_translated(&self, language: Language) -> bool {
-        language
-            .lineage()
-            .any(|it| self.sources(it).next().is_some())
+        language.lineage().any(|it| self.sources(it).next().is_some())
     }
 
     /// Differences between a built-in translation and the English file: missing and unknown messages, and wrong variables.
     pub fn differences(&self, code: &str) -> Vec<String> {
         let [english, translated] = ["en", code].map(|it| parse(self.built_in(it).unwrap_or("")));
-        let unusable = translated
-            .iter()
-            .filter_map(|(id, it)| self.check(id, it).err());
+        let unusable = translated.iter().filter_map(|(id, it)| self.check(id, it).err());
         let incomplete = english.iter().filter_map(|(id, original)| {
             let Some(translation) = translated.get(id) else {
                 return Some(format!("{id}: the message is missing"));
@@ -43,21 +39,15 @@ impl Table {
             unused.map(|name| format!("{id}: ${name} is not used"))
         });
         let all = unusable.chain(incomplete);
-        all.map(|it| format!("{code}/{}.ftl: {it}", self.name))
-            .collect()
+        all.map(|it| format!("{code}/{}.ftl: {it}", self.name)).collect()
     }
 
     /// Checks that a definition can replace the English one.
     pub(crate) fn check(&self, id: &str, definition: &Definition<'_>) -> Result<(), String> {
         let known = self.messages.iter().find(|(known, _)| *known == id);
         let (_, variables) = known.ok_or_else(|| format!("{id}: there is no such message"))?;
-        let unknown = definition
-            .variables
-            .iter()
-            .find(|it| !variables.contains(it));
-        unknown.map_or(Ok(()), |name| {
-            Err(format!("{id}: there is no variable ${name}"))
-        })
+        let unknown = definition.variables.iter().find(|it| !variables.contains(it));
+        unknown.map_or(Ok(()), |name| Err(format!("{id}: there is no variable ${name}")))
     }
 
     /// Whether a file of exactly this language has the message.
@@ -112,12 +102,7 @@ impl<T> TableCache<T> {
         Self([const { OnceLock::new() }; LANGUAGES_MAX])
     }
 
-    pub fn get(
-        &self,
-        table: &Table,
-        language: Language,
-        build: fn(&'static [Translation]) -> T,
-    ) -> &T {
+    pub fn get(&self, table: &Table, language: Language, build: fn(&'static [Translation]) -> T) -> &T {
         let cached = &self.0[language.position()];
         cached.get_or_init(|| Box::new(build(table.translate(language).leak())))
     }

@@ -15,9 +15,7 @@ static CART: Table = Table {
 
 fn cart(code: &str) -> (Message<1>, &'static str) {
     static CACHE: TableCache<(Message<1>, &str)> = TableCache::empty();
-    *CACHE.get(&CART, language(code), |all| {
-        (all[0].message(), all[1].text())
-    })
+    *CACHE.get(&CART, language(code), |all| (all[0].message(), all[1].text()))
 }
 
 fn language(code: &str) -> Language {
@@ -44,27 +42,17 @@ fn added_languages_have_their_plurals_and_fall_back_for_each_message() {
         ("pl/shop/._cart.ftl", "\0"),
         ("es-MX/format.ftl", "language-name = Español (México)"),
         ("hi/format.ftl", "language-name = हिन्दी"),
-        (
-            "nl/format.ftl",
-            "language-name = Nederlands\ngroup-separator = '",
-        ),
+        ("nl/format.ftl", "language-name = Nederlands\ngroup-separator = '"),
         ("zh-Hans/format.ftl", "language-name = 简体中文"),
         ("zh-Hant/format.ftl", "language-name = 繁體中文"),
         ("zh-Hant/shop/cart.ftl", "title = 購物車"),
         ("zh-HK/format.ftl", "language-name = 中文（香港）"),
         ("de_at/format.ftl", "language-name = Deutsch (AT)"),
-        (
-            "en/shop/cart.ftl",
-            "title = Basket\nseats = { $n } seats\ngone = x",
-        ),
+        ("en/shop/cart.ftl", "title = Basket\nseats = { $n } seats\ngone = x"),
         ("en/cart.ftl", "title = x"),
     ]);
     let folder = folder.expect("a valid folder");
-    let causes = [
-        "no English file",
-        "gone: there is no such",
-        "no variable $n",
-    ];
+    let causes = ["no English file", "gone: there is no such", "no variable $n"];
     assert_eq!(folder.warnings.len(), causes.len());
     for (warning, cause) in folder.warnings.iter().zip(causes) {
         assert!(warning.contains(cause), "{warning}");
@@ -73,15 +61,9 @@ fn added_languages_have_their_plurals_and_fall_back_for_each_message() {
 
     let seats = |code, count| fill(cart(code).0, &[count]);
     let polish = ["1", "22", "1 002", "12"].map(|count| seats("pl", count));
-    assert_eq!(
-        polish,
-        ["miejsce", "22 miejsca", "1 002 miejsca", "12 miejsc"]
-    );
+    assert_eq!(polish, ["miejsce", "22 miejsca", "1 002 miejsca", "12 miejsc"]);
     let english = ["1", "1,001", "007", "{ $count }"].map(|count| seats("en", count));
-    assert_eq!(
-        english,
-        ["one seat", "1,001 seats", "007 seats", "{ $count } seats"]
-    );
+    assert_eq!(english, ["one seat", "1,001 seats", "007 seats", "{ $count } seats"]);
     assert_eq!(seats("fr", "0"), "0 seats", "English text, English rules");
     assert_eq!([cart("pl").1, cart("en-US").1], ["Basket"; 2]);
     assert_eq!(price(language("de-AT"), 123_450, "EUR"), "1.234,50\u{a0}€");
@@ -137,11 +119,7 @@ fn a_faulty_file_is_refused_with_its_cause() {
             b"title = a\n\nseats = { $count".as_slice(),
             "cart.ftl: line 3",
         ),
-        (
-            "en/shop/cart.ftl",
-            b"\nseats = { count }",
-            "line 2: seats: attributes",
-        ),
+        ("en/shop/cart.ftl", b"\nseats = { count }", "line 2: seats: attributes"),
         ("en/shop/cart.ftl", b"title = a\ntitle = b", "defined twice"),
         ("en/shop/cart.ftl", b"title = caf\xe9", "UTF-8"),
         ("en/shop/cart.ftl", b"t\0=\0a\0", "UTF-8"),

@@ -86,7 +86,6 @@ impl MailDomains {
     fn is_university(&self, host: &str) -> bool {
         let names = || with_parents(host);
         names().any(|name| self.universities.contains(name))
-            || (names().any(|name| UNIVERSITIES.contains(name))
-                && !names().any(|name| EXCEPTIONS.contains(name)))
+            || (names().any(|name| UNIVERSITIES.contains(name)) && !names().any(|name| EXCEPTIONS.contains(name)))
     }
 }

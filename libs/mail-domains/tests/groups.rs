@@ -80,17 +80,7 @@ fn providers_universities_and_examples_have_no_group() {
 #[test]
 fn a_malformed_host_has_a_group() {
     let domains = MailDomains::default();
-    for host in [
-        "",
-        ".",
-        "..",
-        "com",
-        ".com",
-        "a..com",
-        "gmail.com.",
-        "a.eu.org.",
-        "ä.ö",
-    ] {
+    for host in ["", ".", "..", "com", ".com", "a..com", "gmail.com.", "a.eu.org.", "ä.ö"] {
         assert!(domains.group(host).is_some(), "{host:?}");
     }
 }

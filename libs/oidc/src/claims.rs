@@ -156,10 +156,7 @@ fn texts_at(claims: &BTreeMap<String, Value>, path: &str) -> Vec<String> {
         }
         Some(Value::Object(roles)) => {
             let granted = roles.iter().flat_map(|(role, organizations)| {
-                let ids = organizations
-                    .as_object()
-                    .into_iter()
-                    .flat_map(|it| it.keys());
+                let ids = organizations.as_object().into_iter().flat_map(|it| it.keys());
                 ids.map(move |id| format!("{role}@{id}"))
             });
             granted.collect()
@@ -184,9 +181,6 @@ mod tests {
     fn a_role_in_a_map_counts_only_with_its_organization() {
         let claims = r#"{"urn:zitadel:iam:org:project:roles": {"a": {"1": "club.example", "2": "other.example"}, "b": {}, "c": false}}"#;
         let claims = serde_json::from_str(claims).expect("claims");
-        assert_eq!(
-            texts_at(&claims, "urn:zitadel:iam:org:project:roles"),
-            ["a@1", "a@2"]
-        );
+        assert_eq!(texts_at(&claims, "urn:zitadel:iam:org:project:roles"), ["a@1", "a@2"]);
     }
 }

@@ -20,12 +20,8 @@ impl Method {
     /// The methods to try. Providers announce what they know, but some accept only one of these from each client, and some read
     /// the header without undoing the encoding, which changes secrets with signs such as `+`.
     pub(crate) fn of_provider(announced: Option<&[String]>) -> Vec<Self> {
-        let methods = [
-            (Self::Basic, "client_secret_basic"),
-            (Self::Post, "client_secret_post"),
-        ];
-        let is_known =
-            |name: &str| announced.is_none_or(|names| names.iter().any(|known| known == name));
+        let methods = [(Self::Basic, "client_secret_basic"), (Self::Post, "client_secret_post")];
+        let is_known = |name: &str| announced.is_none_or(|names| names.iter().any(|known| known == name));
         let known = methods.into_iter().filter(|(_, name)| is_known(name));
         known.map(|(method, _)| method).collect()
     }
@@ -41,14 +37,11 @@ impl Method {
         let mut fields = fields.to_vec();
         match self {
             Self::None => fields.push(("client_id", client_id)),
-            Self::Post => {
-                fields.extend([("client_id", client_id), ("client_secret", client_secret)])
-            }
+            Self::Post => fields.extend([("client_id", client_id), ("client_secret", client_secret)]),
             // Without `client_id` in the form, which Okta takes for a second way to identify the client. Both parts are encoded,
             // so that they can contain colons.
             Self::Basic => {
-                let pair =
-                    STANDARD.encode(format!("{}:{}", escape(client_id), escape(client_secret)));
+                let pair = STANDARD.encode(format!("{}:{}", escape(client_id), escape(client_secret)));
                 authorization = Some(format!("Basic {pair}"));
             }
         }
@@ -71,10 +64,7 @@ mod tests {
             [Method::Basic, Method::Post],
             "the specification's default first"
         );
-        assert_eq!(
-            methods(&["client_secret_post", "private_key_jwt"]),
-            [Method::Post]
-        );
+        assert_eq!(methods(&["client_secret_post", "private_key_jwt"]), [Method::Post]);
         assert_eq!(methods(&["private_key_jwt"]), []);
     }
 

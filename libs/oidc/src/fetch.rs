@@ -61,9 +61,7 @@ impl Network {
         headers: &[Header<'_>],
     ) -> Result<(u16, Vec<u8>), SignInError> {
         let failed = |why: String| SignInError::Unavailable(format!("{url}: {why}"));
-        let uri: Uri = url
-            .parse()
-            .map_err(|_| failed("this is not a URL".to_owned()))?;
+        let uri: Uri = url.parse().map_err(|_| failed("this is not a URL".to_owned()))?;
         let client = Client::new(&uri, &self.tls, LIMITS).map_err(failed)?;
         let path = uri.path_and_query().map_or("/", |path| path.as_str());
         let mut headers = headers.to_vec();
@@ -104,14 +102,9 @@ impl Provider {
         let wrong = |why: String| SignInError::Unavailable(format!("{url}: {why}"));
         let configuration: Configuration =
             serde_json::from_slice(&document).map_err(|error| wrong(error.to_string()))?;
-        if !self
-            .issuer
-            .is_stated_by_configuration(&configuration.issuer)
-        {
+        if !self.issuer.is_stated_by_configuration(&configuration.issuer) {
             let (stated, issuer) = (&configuration.issuer, &self.settings.issuer);
-            return Err(wrong(format!(
-                "the issuer is {stated}, and {issuer} is configured"
-            )));
+            return Err(wrong(format!("the issuer is {stated}, and {issuer} is configured")));
         }
         state.configuration = Some((Instant::now(), configuration.clone()));
         Ok(configuration)
@@ -146,14 +139,9 @@ impl Provider {
         }
         let configuration = self.configuration_of(&mut state).await?;
         let document = self.network.document(&configuration.jwks_uri).await?;
-        let keys = jwks::parse(&document).map_err(|why| {
-            SignInError::Unavailable(format!("{}: {why}", configuration.jwks_uri))
-        })?;
-        tracing::info!(
-            provider = self.id(),
-            keys = keys.len(),
-            "fetched the provider's keys"
-        );
+        let keys = jwks::parse(&document)
+            .map_err(|why| SignInError::Unavailable(format!("{}: {why}", configuration.jwks_uri)))?;
+        tracing::info!(provider = self.id(), keys = keys.len(), "fetched the provider's keys");
         state.keys_at = Some(Instant::now());
         *self.keys.write().unwrap_or_else(PoisonError::into_inner) = keys;
         Ok(())

@@ -11,11 +11,7 @@ use crate::client_secret::ClientSecret;
 use crate::{Identity, Provider, SignInError, TokenError};
 
 /// What RFC 3986 §2.3 leaves as it is.
-const RESERVED: AsciiSet = NON_ALPHANUMERIC
-    .remove(b'-')
-    .remove(b'.')
-    .remove(b'_')
-    .remove(b'~');
+const RESERVED: AsciiSet = NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
 
 /// What a browser has to bring back from the provider. It has to be kept secret from others until then.
 #[derive(Clone, Serialize, Deserialize)]
@@ -41,11 +37,7 @@ impl Login {
 
 impl Provider {
     /// The provider's page to which the browser has to be sent. The provider sends it back to `redirect_uri`.
-    pub async fn login_url(
-        &self,
-        login: &Login,
-        redirect_uri: &str,
-    ) -> Result<String, SignInError> {
+    pub async fn login_url(&self, login: &Login, redirect_uri: &str) -> Result<String, SignInError> {
         let configuration = self.configuration().await?;
         let endpoint = configuration.authorization_endpoint;
         let challenge = URL_SAFE_NO_PAD.encode(Sha256::digest(&login.verifier));
@@ -105,8 +97,7 @@ impl Provider {
         let mut profile = claims.profile;
         // With an access token, the claims may be at this endpoint only (§5.4). Okta's tokens have the address without
         // `email_verified`.
-        let is_incomplete = !profile.has_email()
-            || profile.is_email_verified().is_none() && !self.trust().addresses;
+        let is_incomplete = !profile.has_email() || profile.is_email_verified().is_none() && !self.trust().addresses;
         if is_incomplete
             && let Some(endpoint) = configuration.userinfo_endpoint
             && let Some(access_token) = tokens.access_token
@@ -118,12 +109,7 @@ impl Provider {
     }
 
     /// Claims that are not in the token (OpenID Connect Core 1.0 §5.3).
-    async fn user_info(
-        &self,
-        endpoint: &str,
-        access_token: &str,
-        subject: &str,
-    ) -> Result<Profile, SignInError> {
+    async fn user_info(&self, endpoint: &str, access_token: &str, subject: &str) -> Result<Profile, SignInError> {
         #[derive(Deserialize)]
         struct UserInfo {
             sub: String,
@@ -134,8 +120,7 @@ impl Provider {
         let headers = [("Authorization", authorization.as_str())];
         let (status, body) = self.network.exchange(endpoint, None, &headers).await?;
         let wrong = |why: String| SignInError::Unavailable(format!("{endpoint}: {why}"));
-        let info: UserInfo =
-            serde_json::from_slice(&body).map_err(|_| wrong(format!("status {status}")))?;
+        let info: UserInfo = serde_json::from_slice(&body).map_err(|_| wrong(format!("status {status}")))?;
         // The answer could be about another person (§5.3.2).
         if info.sub == subject {
             Ok(info.profile)
@@ -147,9 +132,7 @@ impl Provider {
 
 /// `application/x-www-form-urlencoded`, which is also valid in a query.
 pub(crate) fn form(fields: &[(&str, &str)]) -> String {
-    let fields = fields
-        .iter()
-        .map(|(name, value)| format!("{name}={}", escape(value)));
+    let fields = fields.iter().map(|(name, value)| format!("{name}={}", escape(value)));
     fields.collect::<Vec<_>>().join("&")
 }
 

@@ -61,20 +61,14 @@ impl Issuer {
 
     /// Whether a key may sign tokens with this issuer. Entra publishes the keys of all organizations together, and states with
     /// each for whose tokens it is.
-    pub(crate) fn is_signed_by(
-        &self,
-        key_issuer: Option<&str>,
-        stated: &str,
-        tenant: Option<&str>,
-    ) -> bool {
+    pub(crate) fn is_signed_by(&self, key_issuer: Option<&str>, stated: &str, tenant: Option<&str>) -> bool {
         let is_of_key = |issuer: &str| issuer == stated || fits(issuer, stated, tenant);
         self.pattern.is_none() || key_issuer.is_some_and(is_of_key)
     }
 
     fn is_same(&self, stated: &str) -> bool {
         let is_google = self.text == "https://accounts.google.com";
-        stated.strip_suffix('/').unwrap_or(stated) == self.text
-            || is_google && stated == "accounts.google.com"
+        stated.strip_suffix('/').unwrap_or(stated) == self.text || is_google && stated == "accounts.google.com"
     }
 }
 
@@ -98,16 +92,8 @@ mod tests {
     fn a_slash_at_the_end_and_googles_older_spelling_make_no_difference() {
         for (configured, stated, expected) in [
             ("https://a.example", "https://a.example/", true),
-            (
-                "https://a.example/o/usher/",
-                "https://a.example/o/usher",
-                true,
-            ),
-            (
-                "https://a.example/o/usher/",
-                "https://a.example/o/usher/",
-                true,
-            ),
+            ("https://a.example/o/usher/", "https://a.example/o/usher", true),
+            ("https://a.example/o/usher/", "https://a.example/o/usher/", true),
             ("https://a.example", "https://a.example//", false),
             ("https://a.example", "a.example", false),
             ("https://a.example", "https://a.example.org", false),

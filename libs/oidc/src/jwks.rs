@@ -3,9 +3,7 @@
 use base64::Engine;
 use base64::alphabet::URL_SAFE;
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
-use ring::signature::{
-    ECDSA_P256_SHA256_FIXED, RSA_PKCS1_2048_8192_SHA256, RsaPublicKeyComponents, UnparsedPublicKey,
-};
+use ring::signature::{ECDSA_P256_SHA256_FIXED, RSA_PKCS1_2048_8192_SHA256, RsaPublicKeyComponents, UnparsedPublicKey};
 use serde::Deserialize;
 
 /// A provider publishes a few keys. More would only cost time in every look-up.
@@ -110,9 +108,7 @@ impl PublicKey {
             issuer: jwk.issuer,
             material,
         };
-        jwk.alg
-            .is_none_or(|alg| alg == key.algorithm())
-            .then_some(key)
+        jwk.alg.is_none_or(|alg| alg == key.algorithm()).then_some(key)
     }
 }
 
@@ -122,14 +118,8 @@ impl PublicKey {
 /// The document is not a key set.
 pub(crate) fn parse(document: &[u8]) -> Result<Vec<PublicKey>, String> {
     let set: KeySet = serde_json::from_slice(document).map_err(|error| error.to_string())?;
-    let keys = set
-        .keys
-        .into_iter()
-        .filter_map(|key| serde_json::from_value(key).ok());
-    Ok(keys
-        .filter_map(PublicKey::from_jwk)
-        .take(KEYS_MAX)
-        .collect())
+    let keys = set.keys.into_iter().filter_map(|key| serde_json::from_value(key).ok());
+    Ok(keys.filter_map(PublicKey::from_jwk).take(KEYS_MAX).collect())
 }
 
 #[cfg(test)]

@@ -4,10 +4,7 @@
 //! unknown one, so that the provider can replace its keys at any time. The authorization code flow uses PKCE (RFC 7636).
 //! Nothing here creates sessions: the caller decides what an [`Identity`] may do.
 
-#![cfg_attr(
-    madsim,
-    allow(dead_code, reason = "the simulator has no identity providers")
-)]
+#![cfg_attr(madsim, allow(dead_code, reason = "the simulator has no identity providers"))]
 
 mod claims;
 #[cfg(not(madsim))]

@@ -79,12 +79,7 @@ impl Provider {
         Ok(self.identity(claims.profile, claims.exp.0))
     }
 
-    pub(crate) fn claims(
-        &self,
-        token: &str,
-        nonce: Option<&str>,
-        now_s: u64,
-    ) -> Result<Claims, TokenError> {
+    pub(crate) fn claims(&self, token: &str, nonce: Option<&str>, now_s: u64) -> Result<Claims, TokenError> {
         let expected = Expected {
             issuer: &self.issuer,
             audiences: &self.audiences,

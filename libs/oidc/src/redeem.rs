@@ -47,11 +47,8 @@ impl Provider {
         let endpoint = &configuration.token_endpoint;
         let (settings, network) = (&self.settings, &self.network);
         let secret = settings.client_secret.as_ref();
-        let secret =
-            secret.map(|secret| secret.at(&settings.client_id, self.issuer.as_str(), now_s));
-        let announced = configuration
-            .token_endpoint_auth_methods_supported
-            .as_deref();
+        let secret = secret.map(|secret| secret.at(&settings.client_id, self.issuer.as_str(), now_s));
+        let announced = configuration.token_endpoint_auth_methods_supported.as_deref();
         let mut methods = match secret {
             Some(_) => Method::of_provider(announced),
             None => vec![Method::None],
@@ -66,24 +63,15 @@ impl Provider {
             let client_secret = secret.as_deref().unwrap_or_default();
             let (authorization, form) = method.request(&settings.client_id, client_secret, fields);
             let mut headers = vec![ACCEPT_JSON];
-            headers.extend(
-                authorization
-                    .as_deref()
-                    .map(|value| ("Authorization", value)),
-            );
+            headers.extend(authorization.as_deref().map(|value| ("Authorization", value)));
             let (status, body) = network.exchange(endpoint, Some(&form), &headers).await?;
             let answer: Answer = serde_json::from_slice(&body)
                 .map_err(|_| SignInError::Unavailable(format!("{endpoint}: status {status}")))?;
             if let Some(id_token) = answer.id_token {
                 let in_form = method == Method::Post;
-                network
-                    .wants_secret_in_form
-                    .store(in_form, Ordering::Relaxed);
+                network.wants_secret_in_form.store(in_form, Ordering::Relaxed);
                 let access_token = answer.access_token;
-                return Ok(Tokens {
-                    id_token,
-                    access_token,
-                });
+                return Ok(Tokens { id_token, access_token });
             }
             let is_about_the_client = answer.is_about_the_client(status);
             refusal = answer.refusal(status);

@@ -40,20 +40,14 @@ pub(crate) struct Expected<'a> {
 }
 
 /// The claims of a valid token.
-pub(crate) fn verify(
-    keys: &[PublicKey],
-    token: &str,
-    expected: &Expected<'_>,
-) -> Result<Claims, TokenError> {
+pub(crate) fn verify(keys: &[PublicKey], token: &str, expected: &Expected<'_>) -> Result<Claims, TokenError> {
     let (message, signature, header) = parse(token)?;
     if !["RS256", "ES256"].contains(&header.alg.as_str()) {
         let why = "the token is signed in another way than RS256 or ES256";
         return Err(TokenError::Invalid(why));
     }
     // The key decides about the algorithm, not the token (RFC 8725 §3.1).
-    let has_signed = |key: &&PublicKey| {
-        key.algorithm() == header.alg && key.verify(message.as_bytes(), &signature)
-    };
+    let has_signed = |key: &&PublicKey| key.algorithm() == header.alg && key.verify(message.as_bytes(), &signature);
     let is_named = |key: &&PublicKey| header.kid.is_some() && key.id == header.kid;
     let key = if keys.iter().any(|key| is_named(&key)) {
         let key = keys.iter().filter(is_named).find(has_signed);
@@ -78,10 +72,7 @@ pub(crate) fn is_from(token: &str, issuer: &Issuer) -> bool {
         iss: String,
         tid: Option<serde_json::Value>,
     }
-    let claims = token
-        .split('.')
-        .nth(1)
-        .filter(|_| token.len() <= TOKEN_BYTES_MAX);
+    let claims = token.split('.').nth(1).filter(|_| token.len() <= TOKEN_BYTES_MAX);
     let claims = claims.and_then(|claims| URL_SAFE_NO_PAD.decode(claims).ok());
     let stated = claims.and_then(|claims| serde_json::from_slice::<Stated>(&claims).ok());
     stated.is_some_and(|Stated { iss, tid }| {
@@ -114,10 +105,7 @@ fn check(claims: Claims, key: &PublicKey, expected: &Expected<'_>) -> Result<Cla
     let (issuer, tenant) = (expected.issuer, claims.profile.tenant());
     let is_from_issuer = issuer.is_stated_by_token(&claims.iss, tenant)
         && issuer.is_signed_by(key.issuer.as_deref(), &claims.iss, tenant);
-    let is_for_us = expected
-        .audiences
-        .iter()
-        .any(|audience| claims.aud.contains(audience));
+    let is_for_us = expected.audiences.iter().any(|audience| claims.aud.contains(audience));
     let party = claims.azp.as_ref();
     let is_party = if claims.aud.is_several() {
         party.is_some_and(|party| expected.audiences.contains(party))
@@ -126,10 +114,7 @@ fn check(claims: Claims, key: &PublicKey, expected: &Expected<'_>) -> Result<Cla
     };
     let wrong = [
         (!is_from_issuer, "the token is from another issuer"),
-        (
-            !is_for_us || !is_party,
-            "the token is for another application",
-        ),
+        (!is_for_us || !is_party, "the token is for another application"),
         (ended_s <= expected.now_s, "the token has expired"),
         (
             !is_past(claims.nbf) || !is_past(claims.iat),
@@ -187,9 +172,7 @@ mod tests {
         change(&mut claims);
         let part = |value: &Value| URL_SAFE_NO_PAD.encode(value.to_string());
         let message = format!("{}.{}", part(&header), part(&claims));
-        let signature = pair
-            .sign(&SystemRandom::new(), message.as_bytes())
-            .expect("signed");
+        let signature = pair.sign(&SystemRandom::new(), message.as_bytes()).expect("signed");
         format!("{message}.{}", URL_SAFE_NO_PAD.encode(signature))
     }
 
@@ -210,9 +193,7 @@ mod tests {
         };
         let judge = |change: Change| {
             let token = token(&pair, json!({"alg": "ES256", "kid": "a"}), change);
-            verify(&keys, &token, &expected)
-                .err()
-                .map(|error| error.to_string())
+            verify(&keys, &token, &expected).err().map(|error| error.to_string())
         };
         let valid: [Change; 6] = [
             |_| (),
@@ -228,15 +209,9 @@ mod tests {
             assert_eq!(judge(change), None, "{number}");
         }
         let invalid: [(Change, &str); 8] = [
-            (
-                |claims| claims["iss"] = json!("https://id.example/a"),
-                "issuer",
-            ),
+            (|claims| claims["iss"] = json!("https://id.example/a"), "issuer"),
             (|claims| claims["aud"] = json!("other"), "application"),
-            (
-                |claims| claims["aud"] = json!(["other", "usher"]),
-                "application",
-            ),
+            (|claims| claims["aud"] = json!(["other", "usher"]), "application"),
             (|claims| claims["azp"] = json!("other"), "application"),
             (|claims| claims["exp"] = json!(NOW_S - 60), "expired"),
             (|claims| claims["nbf"] = json!(NOW_S + 61), "not valid yet"),
@@ -262,11 +237,7 @@ mod tests {
         };
         let judge = |token: &str| verify(&keys, token, &expected).map(|_| ());
         let signed = |header| token(&pair, header, |_| ());
-        assert_eq!(
-            judge(&signed(json!({"alg": "ES256"}))),
-            Ok(()),
-            "without a key id"
-        );
+        assert_eq!(judge(&signed(json!({"alg": "ES256"}))), Ok(()), "without a key id");
         for header in [
             json!({"alg": "none"}),
             json!({"alg": "HS256", "kid": "a"}),
@@ -287,10 +258,7 @@ mod tests {
         let new = token(&other, json!({"alg": "ES256"}), |_| ());
         assert_eq!(judge(&new), Err(TokenError::KeyUnknown));
         for text in ["", "a", "a.b", "a.b.c", &"A".repeat(20_000)] {
-            assert!(
-                matches!(judge(text), Err(TokenError::Invalid(_))),
-                "{text:.20}"
-            );
+            assert!(matches!(judge(text), Err(TokenError::Invalid(_))), "{text:.20}");
         }
     }
 }

@@ -61,10 +61,7 @@ async fn people_sign_in_at_each_documented_provider() {
             token,
             ..
         } = &stand_in.document;
-        for (trusts, expected) in [
-            (false, address),
-            (true, trusted_address.as_ref().unwrap_or(address)),
-        ] {
+        for (trusts, expected) in [(false, address), (true, trusted_address.as_ref().unwrap_or(address))] {
             let provider = provider(&stand_in, trusts);
             let identity = sign_in(&stand_in, &provider).await;
             let identity = identity.unwrap_or_else(|why| panic!("{}: {why}", path.display()));

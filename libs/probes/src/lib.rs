@@ -15,8 +15,8 @@ pub use bug::Bug;
 pub use limit::{limit, use_small_limits};
 pub use mark::Mark;
 pub use run::{
-    bug_hits, imitate_earlier_release_where, is_any_planted, marks, plant, planted, random_below,
-    reached, without_counting,
+    bug_hits, imitate_earlier_release_where, is_any_planted, marks, plant, planted, random_below, reached,
+    without_counting,
 };
 
 /// A bug that a simulator run may plant here (`cargo xtask sim planted`). Readers of the surrounding code can

@@ -50,10 +50,7 @@ impl AddressFilter {
     }
 
     /// The allowed addresses of a server, at least one. Their ports are 0.
-    pub(crate) async fn resolve(
-        &self,
-        server: &Uri,
-    ) -> Result<Vec<SocketAddr>, Box<dyn Error + Send + Sync>> {
+    pub(crate) async fn resolve(&self, server: &Uri) -> Result<Vec<SocketAddr>, Box<dyn Error + Send + Sync>> {
         let host = server.host().unwrap_or_default();
         let host = host.trim_matches(['[', ']']).to_owned();
         let mut addresses: Vec<SocketAddr> = match self.only.or_else(|| host.parse().ok()) {

@@ -91,9 +91,7 @@ impl Client {
         let authority = url
             .parse::<Uri>()
             .ok()
-            .filter(|url| {
-                url.scheme() == Some(&Scheme::HTTP) && url.path() == "/" && url.query().is_none()
-            })
+            .filter(|url| url.scheme() == Some(&Scheme::HTTP) && url.path() == "/" && url.query().is_none())
             .and_then(|url| url.authority().cloned())
             .filter(|authority| authority.port().is_some())
             .ok_or_else(|| format!("{url} must be http://host:port"))?;
@@ -195,10 +193,7 @@ impl Client {
         let server = Uri::builder()
             .scheme(self.scheme.clone())
             .authority(self.authority.clone());
-        let server = server
-            .path_and_query("/")
-            .build()
-            .map_err(|error| error.to_string())?;
+        let server = server.path_and_query("/").build().map_err(|error| error.to_string())?;
         let connected = tower::ServiceExt::oneshot(self.connector.clone(), server).await;
         connected
             .map(drop)
@@ -243,10 +238,7 @@ impl Client {
         })
     }
 
-    async fn send(
-        &self,
-        request: http::Request<Full<Bytes>>,
-    ) -> Result<http::Response<Incoming>, Error> {
+    async fn send(&self, request: http::Request<Full<Bytes>>) -> Result<http::Response<Incoming>, Error> {
         let sending = self.pool().request(request);
         sending.await.map_err(|error| self.classify(&error))
     }
@@ -276,11 +268,7 @@ impl Client {
             return Error::AddressRefused;
         }
         if error.is_connect() {
-            let default_port = if self.scheme == Scheme::HTTPS {
-                443
-            } else {
-                80
-            };
+            let default_port = if self.scheme == Scheme::HTTPS { 443 } else { 80 };
             let port = self.authority.port_u16().unwrap_or(default_port);
             let address = format!("{}:{port}", self.authority.host());
             return Error::Connect { address, reason };

@@ -69,11 +69,8 @@ impl Connector {
             (Some(proxy), None) => proxy::tunnel(&proxy, tcp, vec![server], self.timeout).await,
             // The proxy gets addresses, because its own lookup of the name could have another result than the one that was checked.
             (Some(proxy), Some(allowed)) => {
-                let port = server
-                    .port_u16()
-                    .unwrap_or(if self.tls.is_some() { 443 } else { 80 });
-                let target =
-                    |address: &SocketAddr| SocketAddr::new(address.ip(), port).to_string().parse();
+                let port = server.port_u16().unwrap_or(if self.tls.is_some() { 443 } else { 80 });
+                let target = |address: &SocketAddr| SocketAddr::new(address.ip(), port).to_string().parse();
                 let targets = allowed.iter().map(target).collect::<Result<_, _>>()?;
                 proxy::tunnel(&proxy, tcp, targets, self.timeout).await
             }

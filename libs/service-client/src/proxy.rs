@@ -44,10 +44,7 @@ pub fn use_proxy_variables() -> Result<(), String> {
 
 fn is_http_proxy(url: String) -> bool {
     let any_server = Uri::from_static("https://server.invalid");
-    let proxy = Matcher::builder()
-        .all(url)
-        .build_lossy()
-        .intercept(&any_server);
+    let proxy = Matcher::builder().all(url).build_lossy().intercept(&any_server);
     proxy.is_some_and(|proxy| {
         let uri = proxy.uri();
         // Another authority has an invalid port, or the rest of a password with `@`.

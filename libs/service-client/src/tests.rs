@@ -128,10 +128,7 @@ async fn a_refused_connection_and_an_invalid_request_are_not_sent() {
 
 #[tokio::test]
 async fn a_failure_closes_the_idle_connections() {
-    let limits = Limits {
-        calls_max: 2,
-        ..LIMITS
-    };
+    let limits = Limits { calls_max: 2, ..LIMITS };
     let (client, received) = serve(&[OK, OK, CLOSE, OK], limits).await;
     let request = Request::get("/");
     let both = futures::future::try_join(client.call(&request), client.call(&request));
@@ -188,10 +185,7 @@ async fn a_request_names_its_program_its_content_type_and_its_length() {
     assert!(get.contains("\r\nUser-Agent: usher/"), "{get}");
     assert!(get.contains("\r\nHost: 127.0.0.1:"), "{get}");
     assert!(!get.contains("Content-"), "{get}");
-    assert!(
-        json.contains("Content-Type: application/json\r\n"),
-        "{json}"
-    );
+    assert!(json.contains("Content-Type: application/json\r\n"), "{json}");
     assert!(json.contains("Content-Length: 0\r\n"), "{json}");
     assert!(form.contains(FORM.1) && !form.contains("json"), "{form}");
 }
@@ -199,13 +193,7 @@ async fn a_request_names_its_program_its_content_type_and_its_length() {
 #[test]
 fn urls_of_other_forms_are_refused() {
     assert!(Client::without_tls("http://[::1]:9000/", LIMITS).is_ok());
-    for url in [
-        "http://a",
-        "http://a:b",
-        "http://a:1/b",
-        "https://a:1",
-        "a:1",
-    ] {
+    for url in ["http://a", "http://a:b", "http://a:1/b", "https://a:1", "a:1"] {
         assert!(Client::without_tls(url, LIMITS).is_err(), "{url}");
     }
     let tls = system_trust(None).unwrap();

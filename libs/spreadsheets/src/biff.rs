@@ -83,11 +83,7 @@ impl<'a> Record<'a> {
     }
 
     /// A string whose length was just read. Before Excel 97, strings have a `code_page`.
-    pub fn string(
-        &mut self,
-        length: u16,
-        code_page: Option<&'static Encoding>,
-    ) -> Result<String, ReadError> {
+    pub fn string(&mut self, length: u16, code_page: Option<&'static Encoding>) -> Result<String, ReadError> {
         let length = usize::from(length);
         if let Some(encoding) = code_page {
             let mut bytes = Vec::new();

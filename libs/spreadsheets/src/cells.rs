@@ -12,10 +12,7 @@ const SAMPLE: usize = 16 << 10;
 
 /// # Errors
 /// A cell whose quotation mark is not closed, or more lines or cells than a spreadsheet has.
-pub(crate) fn sheet(
-    text: &str,
-    rate_header: impl Fn(&[&str]) -> usize,
-) -> Result<Sheet, ReadError> {
+pub(crate) fn sheet(text: &str, rate_header: impl Fn(&[&str]) -> usize) -> Result<Sheet, ReadError> {
     let (separator, text, mut line) = match told_separator(text) {
         Some((separator, rest)) => (separator, rest, 2),
         None => (separator(text, rate_header), text, 1),
@@ -56,9 +53,7 @@ pub(crate) fn sheet(
             return Err(ReadError::CsvInvalid { error });
         }
         // Separators are ASCII, so each cell of a text is a text.
-        let cells = record
-            .iter()
-            .map(|cell| str::from_utf8(cell).unwrap_or_default());
+        let cells = record.iter().map(|cell| str::from_utf8(cell).unwrap_or_default());
         sheet.push(line as u32, cells);
         at_most("bytes in memory", sheet.bytes(), MEMORY_MAX)?;
     }
@@ -79,11 +74,7 @@ fn has_open_quote(record: &[u8]) -> bool {
 /// In a table with a space after each separator, removes those before quotation marks, which the parser would not recognize.
 fn without_padding(text: &str, separator: char) -> Cow<'_, str> {
     let first = text.lines().find(|line| line.contains(separator));
-    let is_padded = |line: &str| {
-        line.split(separator)
-            .skip(1)
-            .all(|cell| cell.starts_with(' '))
-    };
+    let is_padded = |line: &str| line.split(separator).skip(1).all(|cell| cell.starts_with(' '));
     if first.is_some_and(is_padded) {
         text.replace(&format!("{separator} \""), &format!("{separator}\""))
             .into()
@@ -123,24 +114,14 @@ fn separator(text: &str, rate_header: impl Fn(&[&str]) -> usize) -> u8 {
     let sample = &text[..end];
     let rated = SEPARATORS.into_iter().map(|separator| {
         let mut reader = reader(separator).from_reader(sample.as_bytes());
-        let records: Vec<csv::StringRecord> =
-            reader.records().map_while(Result::ok).take(30).collect();
+        let records: Vec<csv::StringRecord> = reader.records().map_while(Result::ok).take(30).collect();
         let names = records
             .iter()
             .map(|record| rate_header(&record.iter().collect::<Vec<_>>()))
             .max();
-        let widths = || {
-            records
-                .iter()
-                .map(csv::StringRecord::len)
-                .filter(|width| *width > 1)
-        };
+        let widths = || records.iter().map(csv::StringRecord::len).filter(|width| *width > 1);
         let usual = widths().max().unwrap_or(1);
-        (
-            names,
-            widths().filter(|width| *width == usual).count(),
-            separator,
-        )
+        (names, widths().filter(|width| *width == usual).count(), separator)
     });
     let best = rated.max_by(|a, b| (a.0, a.1).cmp(&(b.0, b.1)).then(b.2.cmp(&a.2)));
     best.map_or(b',', |(.., separator)| separator)

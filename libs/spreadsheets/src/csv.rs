@@ -21,10 +21,7 @@ impl Lines {
             point,
             text: MARK.to_owned(),
         };
-        let names: Vec<Cell> = columns
-            .iter()
-            .map(|column| Cell::from(&*column.name))
-            .collect();
+        let names: Vec<Cell> = columns.iter().map(|column| Cell::from(&*column.name)).collect();
         lines.add(&names);
         lines
     }
@@ -117,7 +114,8 @@ mod tests {
             lines: vec![cells],
         };
         let text = |kind| String::from_utf8(table.write(kind).expect("small")).expect("a text");
-        let german = "\u{feff}name;amount;yen;date;note\r\n\"Müller; \"\"Söhne\"\"\";-1234,56;500;1970-01-01 00:00:00;'=1\r\n";
+        let german =
+            "\u{feff}name;amount;yen;date;note\r\n\"Müller; \"\"Söhne\"\"\";-1234,56;500;1970-01-01 00:00:00;'=1\r\n";
         assert_eq!(text(Kind::De), german);
         assert!(text(Kind::En).contains("\"Müller; \"\"Söhne\"\"\",-1234.56,500,"));
     }

@@ -46,8 +46,7 @@ pub fn other_readings(text: &str) -> BTreeSet<String> {
     let encoded = encoded.filter_map(|(bytes, _, has_faults)| (!has_faults).then_some(bytes));
     let mut readings = BTreeSet::new();
     for bytes in BTreeSet::from_iter(encoded) {
-        let read =
-            |it: &&'static Encoding| it.decode_without_bom_handling_and_without_replacement(&bytes);
+        let read = |it: &&'static Encoding| it.decode_without_bom_handling_and_without_replacement(&bytes);
         readings.extend(ALL.iter().filter_map(read).map(Cow::into_owned));
     }
     readings.remove(text);
@@ -128,16 +127,12 @@ mod tests {
     #[test]
     fn text_is_read_in_the_encodings_of_spreadsheets() {
         let text = "Empore Süd;Größe";
-        let utf_16 =
-            |bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(bytes).collect::<Vec<u8>>();
+        let utf_16 = |bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(bytes).collect::<Vec<u8>>();
         let (windows, _, _) = encoding_rs::WINDOWS_1252.encode(text);
         for (bytes, is_guess) in [
             (text.as_bytes().to_vec(), false),
             ([b"\xef\xbb\xbf", text.as_bytes()].concat(), false),
-            (
-                [b"\xff\xfe".to_vec(), utf_16(u16::to_le_bytes)].concat(),
-                false,
-            ),
+            ([b"\xff\xfe".to_vec(), utf_16(u16::to_le_bytes)].concat(), false),
             (utf_16(u16::to_le_bytes), false),
             (utf_16(u16::to_be_bytes), false),
             (windows.into_owned(), true),
@@ -153,10 +148,7 @@ mod tests {
             let text = format!("Name\nHélène Noël\nFrançois Lefèvre\n{name}\nJörg Müller");
             let (bytes, _, _) = encoding_rs::WINDOWS_1252.encode(&text);
             let (read, note) = decode(&bytes).expect("a known encoding");
-            assert_eq!(
-                (&*read, note.map(|it| it.0)),
-                (&*text, Some("windows-1252"))
-            );
+            assert_eq!((&*read, note.map(|it| it.0)), (&*text, Some("windows-1252")));
         }
     }
 
@@ -205,11 +197,7 @@ mod tests {
     #[test]
     fn a_wrong_guess_and_the_right_text_are_readings_of_each_other() {
         // In Shift JIS, the second byte of a letter can be an ASCII letter.
-        for (right, wrong) in [
-            ("Dąbrowski", "Dšbrowski"),
-            ("Jürgen", "JÃ¼rgen"),
-            ("Käthe", "K舩he"),
-        ] {
+        for (right, wrong) in [("Dąbrowski", "Dšbrowski"), ("Jürgen", "JÃ¼rgen"), ("Käthe", "K舩he")] {
             assert!(other_readings(right).contains(wrong), "{wrong}");
             assert!(other_readings(wrong).contains(right), "{right}");
         }

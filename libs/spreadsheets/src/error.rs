@@ -13,9 +13,7 @@ const ERROR_CHARS_MAX: usize = 200;
 pub enum ReadError {
     #[error("the file has more than {max} {what}")]
     FileTooLarge { what: String, max: usize },
-    #[error(
-        "the workbook cannot be read ({error}); save it as .xlsx without a password, or as CSV UTF-8"
-    )]
+    #[error("the workbook cannot be read ({error}); save it as .xlsx without a password, or as CSV UTF-8")]
     WorkbookInvalid { error: String },
     #[error("{error}")]
     CsvInvalid { error: String },
@@ -51,10 +49,6 @@ pub struct GuessedEncoding<'a>(pub &'a str);
 
 impl fmt::Display for GuessedEncoding<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(
-            f,
-            "the letters were read as {}; if names are wrong, {SAVE_AS}",
-            self.0
-        )
+        write!(f, "the letters were read as {}; if names are wrong, {SAVE_AS}", self.0)
     }
 }

@@ -8,9 +8,7 @@ use calamine::{DataRef, ExcelDateTime};
 
 use crate::ReadError;
 use crate::error::damaged;
-use crate::limits::{
-    CELLS_MAX, COLUMNS_MAX, LINES_MAX, MEMORY_MAX, SHEETS_MAX, at_most, check_grid, expanded_max,
-};
+use crate::limits::{CELLS_MAX, COLUMNS_MAX, LINES_MAX, MEMORY_MAX, SHEETS_MAX, at_most, check_grid, expanded_max};
 use crate::sheet::{CELL_BYTES, Conversion, ROW_BYTES, Sheet, Stored, kept};
 
 /// The serial number of the last day of the year 9999.
@@ -48,9 +46,7 @@ impl<'a> Content<'a> {
 
     pub fn number(number: f64) -> Self {
         match number.abs() {
-            size if size >= EXACT_MAX => {
-                Self::new(format!("{number:E}"), Some(Conversion::Rounded))
-            }
+            size if size >= EXACT_MAX => Self::new(format!("{number:E}"), Some(Conversion::Rounded)),
             // Written out, a tiny number has hundreds of digits.
             size if size != 0.0 && size < 1.0 / EXACT_MAX => Self::new(format!("{number:E}"), None),
             _ => Self::new(number.to_string(), None),
@@ -59,10 +55,7 @@ impl<'a> Content<'a> {
 
     pub fn date(time: ExcelDateTime) -> Self {
         let days = time.as_f64();
-        let text = match (0.0..=DAY_MAX)
-            .contains(&days)
-            .then(|| time.to_ymd_hms_milli())
-        {
+        let text = match (0.0..=DAY_MAX).contains(&days).then(|| time.to_ymd_hms_milli()) {
             None => format!("{days:E}"),
             Some((_, _, _, hour, minute, ..)) if days < 1.0 => format!("{hour:02}:{minute:02}"),
             Some((year, month, day, hour, minute, ..)) => {
@@ -81,17 +74,14 @@ impl<'a> Content<'a> {
             DataRef::Int(number) => Self::new(number.to_string(), None),
             DataRef::Float(number) => Self::number(*number),
             DataRef::DateTime(time) => Self::date(*time),
-            DataRef::DateTimeIso(text) | DataRef::DurationIso(text) => {
-                Self::new(&**text, Some(Conversion::Date))
-            }
+            DataRef::DateTimeIso(text) | DataRef::DurationIso(text) => Self::new(&**text, Some(Conversion::Date)),
             DataRef::Error(error) => Self::new(error.to_string(), Some(Conversion::Error)),
         }
     }
 
     /// Adds the zeros that a number format of this many digits shows before a code.
     pub fn pad(&mut self, digits: usize) {
-        if (1..digits).contains(&self.text.len()) && self.text.bytes().all(|it| it.is_ascii_digit())
-        {
+        if (1..digits).contains(&self.text.len()) && self.text.bytes().all(|it| it.is_ascii_digit()) {
             self.text = format!("{:0>digits$}", self.text).into();
         }
     }
@@ -149,13 +139,7 @@ impl Book {
         at_most("columns", column as usize + 1, COLUMNS_MAX)?;
         self.count_stored(text.len())?;
         let line = line.saturating_add(1);
-        sheet.store(
-            line,
-            column as u16,
-            text,
-            content.conversion,
-            content.is_struck,
-        );
+        sheet.store(line, column as u16, text, content.conversion, content.is_struck);
         Ok(())
     }
 
@@ -171,12 +155,7 @@ impl Book {
     }
 
     /// Notes that the cell at this position of [`Self::put`] covers `lines` lines.
-    pub fn merge(
-        &mut self,
-        sheet: &mut Sheet,
-        (line, column): (u32, u32),
-        lines: u32,
-    ) -> Result<(), ReadError> {
+    pub fn merge(&mut self, sheet: &mut Sheet, (line, column): (u32, u32), lines: u32) -> Result<(), ReadError> {
         if lines > 1 {
             // Twice, because the list grows by doubling.
             self.reserve(2 * size_of::<(u32, u32, u32)>())?;

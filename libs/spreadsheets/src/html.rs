@@ -85,9 +85,7 @@ impl Table {
             }
             Token::End(tag) if tag.is_any(&["td", "th", "tr"]) => return self.end_cell(book),
             Token::Start(tag) if tag.is_any(&["br", "p", "div", "li"]) => Cow::Borrowed(" "),
-            Token::Start(tag) if tag.is("input") && tag.attribute("checked").is_some() => {
-                Cow::Borrowed("x")
-            }
+            Token::Start(tag) if tag.is("input") && tag.attribute("checked").is_some() => Cow::Borrowed("x"),
             Token::Start(tag) => {
                 if let Some(cell) = self.cell.as_mut().filter(|it| it.text.is_empty()) {
                     cell.is_struck |= styles.is_struck(tag);
@@ -111,9 +109,7 @@ impl Table {
                 cell.text.push(' ');
             }
         }
-        (cell.text.len() <= ITEM_BYTES_MAX)
-            .then_some(())
-            .ok_or_else(too_long)
+        (cell.text.len() <= ITEM_BYTES_MAX).then_some(()).ok_or_else(too_long)
     }
 
     fn start_cell(&mut self, tag: &Tag, styles: &Styles, book: &mut Book) -> Result<(), ReadError> {
@@ -123,8 +119,7 @@ impl Table {
         let covered = self.covered.iter().skip(self.column as usize);
         self.column += covered.take_while(|until| **until > line).count() as u32;
         let span = |name| tag.attribute(name).and_then(|it| it.parse::<u16>().ok());
-        let [columns, lines] =
-            ["colspan", "rowspan"].map(|name| u32::from(span(name).unwrap_or(1).max(1)));
+        let [columns, lines] = ["colspan", "rowspan"].map(|name| u32::from(span(name).unwrap_or(1).max(1)));
         let (first, end) = (self.column, self.column + columns);
         at_most("columns", end as usize, COLUMNS_MAX)?;
         // Passing a column takes time, which the budget bounds as well.
@@ -169,14 +164,9 @@ impl Styles {
     }
 
     fn is_struck(&self, tag: &Tag) -> bool {
-        let mut classes = tag
-            .attribute("class")
-            .unwrap_or_default()
-            .split_whitespace();
+        let mut classes = tag.attribute("class").unwrap_or_default().split_whitespace();
         tag.is_any(&["s", "del", "strike"])
-            || tag
-                .attribute("style")
-                .is_some_and(|it| it.contains("line-through"))
+            || tag.attribute("style").is_some_and(|it| it.contains("line-through"))
             || classes.any(|it| self.struck.contains(it))
     }
 }

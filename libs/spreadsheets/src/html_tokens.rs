@@ -138,11 +138,7 @@ impl Emitter for Collector {
             b"script" if !self.is_end_tag => ("script", State::ScriptData),
             b"style" if !self.is_end_tag => ("style", State::RawText),
             _ => {
-                let token = if self.is_end_tag {
-                    Token::End
-                } else {
-                    Token::Start
-                };
+                let token = if self.is_end_tag { Token::End } else { Token::Start };
                 self.ready.push_back(token(tag));
                 return None;
             }

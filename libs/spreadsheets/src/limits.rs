@@ -29,9 +29,7 @@ const SMALL_WORKBOOK_BYTES: usize = 2 << 20;
 /// The bytes to which a workbook may expand, both as unpacked parts and as texts of cells.
 pub(crate) fn expanded_max(file: &[u8]) -> usize {
     let expanded = file.len().saturating_mul(EXPANSION_MAX);
-    expanded
-        .saturating_add(SMALL_WORKBOOK_BYTES)
-        .min(UNPACKED_MAX)
+    expanded.saturating_add(SMALL_WORKBOOK_BYTES).min(UNPACKED_MAX)
 }
 
 /// # Errors
@@ -52,8 +50,6 @@ pub fn at_most(what: &str, count: usize, max: usize) -> Result<(), ReadError> {
 /// # Errors
 /// The grid is too large, or large and almost empty.
 pub fn check_grid(cells: usize, filled: usize) -> Result<(), ReadError> {
-    let max = filled
-        .saturating_mul(CELLS_PER_FILLED)
-        .saturating_add(SMALL_GRID_CELLS);
+    let max = filled.saturating_mul(CELLS_PER_FILLED).saturating_add(SMALL_GRID_CELLS);
     at_most("cells, empty ones included", cells, max.min(CELLS_MAX))
 }

@@ -132,12 +132,7 @@ fn repetitions(attribute: &str) -> Result<u32, ReadError> {
 
 impl Styles {
     fn add(&mut self, tag: &BytesStart<'_>, book: &mut Book) -> Result<(), ReadError> {
-        let names = [
-            "name",
-            "text-line-through-style",
-            "display",
-            "parent-style-name",
-        ];
+        let names = ["name", "text-line-through-style", "display", "parent-style-name"];
         let [name, line, display, parent] = attributes(tag, names)?;
         let set = match tag.local_name().as_ref() {
             "style" => {
@@ -171,8 +166,7 @@ impl Table {
     }
 
     fn add_columns(&mut self, tag: &BytesStart<'_>, styles: &Styles) -> Result<(), ReadError> {
-        let [count, style] =
-            attributes(tag, ["number-columns-repeated", "default-cell-style-name"])?;
+        let [count, style] = attributes(tag, ["number-columns-repeated", "default-cell-style-name"])?;
         let columns = &mut self.struck_columns;
         let end = columns.len().saturating_add(repetitions(&count)? as usize);
         columns.resize(end.min(COLUMNS_MAX), styles.struck.contains(&*style));
@@ -194,11 +188,7 @@ impl Table {
         styles: &Styles,
         book: &mut Book,
     ) -> Result<(), ReadError> {
-        let names = [
-            "number-columns-repeated",
-            "number-rows-spanned",
-            "style-name",
-        ];
+        let names = ["number-columns-repeated", "number-rows-spanned", "style-name"];
         let [count, span, style] = attributes(tag, names)?;
         let columns = self.column..self.column.saturating_add(repetitions(&count)?);
         self.column = columns.end;
@@ -212,8 +202,7 @@ impl Table {
         let has_struck_style = styles.struck.contains(&*style);
         for column in columns {
             let of_column = self.struck_columns.get(column as usize) == Some(&true);
-            content.is_struck =
-                has_struck_style || style.is_empty() && (self.is_row_struck || of_column);
+            content.is_struck = has_struck_style || style.is_empty() && (self.is_row_struck || of_column);
             for line in self.line..self.line.saturating_add(self.lines) {
                 book.put(&mut self.sheet, (line, column), &content)?;
                 book.merge(&mut self.sheet, (line, column), span)?;
@@ -251,10 +240,7 @@ fn content<'a>(tag: &BytesStart<'_>, shown: &'a str) -> Result<Content<'a>, Read
         "string" if !string.is_empty() => Content::new(string.into_owned(), None),
         "string" => Content::new(shown, None),
         // The format of a code can have zeros before the number.
-        _ if !number.is_empty()
-            && shown.starts_with('0')
-            && shown.trim_start_matches('0') == number =>
-        {
+        _ if !number.is_empty() && shown.starts_with('0') && shown.trim_start_matches('0') == number => {
             Content::new(shown, None)
         }
         _ => number

@@ -105,9 +105,7 @@ impl Sheet {
         }
         match self.chunks.last() {
             None => self.chunks.push(String::new()),
-            Some(last) if last.len() + text.len() > CHUNK_BYTES => {
-                self.chunks.push(String::with_capacity(CHUNK_BYTES))
-            }
+            Some(last) if last.len() + text.len() > CHUNK_BYTES => self.chunks.push(String::with_capacity(CHUNK_BYTES)),
             Some(_) => {}
         }
         let last = self.chunks.len() - 1;
@@ -142,18 +140,13 @@ impl Sheet {
     }
 
     pub(crate) fn text_of(&self, cell: &Stored) -> &str {
-        let (chunk, start) = (
-            cell.start as usize / CHUNK_BYTES,
-            cell.start as usize % CHUNK_BYTES,
-        );
+        let (chunk, start) = (cell.start as usize / CHUNK_BYTES, cell.start as usize % CHUNK_BYTES);
         &self.chunks[chunk][start..start + usize::from(cell.length_and_marks & LENGTH)]
     }
 
     /// The memory that the content takes.
     pub(crate) fn bytes(&self) -> usize {
-        self.chunks.len() * CHUNK_BYTES
-            + self.cells.len() * CELL_BYTES
-            + self.rows.len() * ROW_BYTES
+        self.chunks.len() * CHUNK_BYTES + self.cells.len() * CELL_BYTES + self.rows.len() * ROW_BYTES
     }
 
     pub fn rows(&self) -> impl ExactSizeIterator<Item = Row<'_>> + Clone {
@@ -198,8 +191,7 @@ impl<'a> Row<'a> {
 
     /// A cell without surrounding spaces, up to its 1,000th character; empty beyond the row's end.
     pub fn text(self, column: usize) -> &'a str {
-        self.find(column)
-            .map_or("", |cell| self.sheet.text_of(cell))
+        self.find(column).map_or("", |cell| self.sheet.text_of(cell))
     }
 
     /// As [`Self::text`], for a label or a code.
@@ -215,9 +207,7 @@ impl<'a> Row<'a> {
             0 => Ok(text),
             kind if kind == Conversion::Rounded as u16 => Err(ReadError::CellRounded),
             kind if kind == Conversion::Date as u16 => Err(ReadError::CellIsDate),
-            _ => Err(ReadError::CellHasError {
-                error: text.to_owned(),
-            }),
+            _ => Err(ReadError::CellHasError { error: text.to_owned() }),
         }
     }
 

@@ -59,9 +59,7 @@ impl<'a> Source<'a> {
         match self {
             Self::Workbook(file) => workbook(file),
             Self::Html(text, _) => tables(text),
-            Self::Text(text, _) if is_markup(without_mark(text)) => {
-                Err(ReadError::MarkupWithoutTable)
-            }
+            Self::Text(text, _) if is_markup(without_mark(text)) => Err(ReadError::MarkupWithoutTable),
             Self::Text(text, _) => Ok(vec![cells::sheet(without_mark(text), rate_header)?]),
         }
     }
@@ -89,9 +87,7 @@ fn workbook(file: &[u8]) -> Result<Vec<Sheet>, ReadError> {
 fn tables(text: &str) -> Result<Vec<Sheet>, ReadError> {
     let mut book = Book::new(text.as_bytes());
     html::read(text, &mut book)?;
-    let mut sheets = book
-        .into_sheets()
-        .map_err(|_| ReadError::MarkupWithoutTable)?;
+    let mut sheets = book.into_sheets().map_err(|_| ReadError::MarkupWithoutTable)?;
     for (number, sheet) in (1_u32..).zip(&mut sheets) {
         sheet.name = number.to_string();
     }

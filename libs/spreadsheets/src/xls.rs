@@ -73,17 +73,13 @@ pub(crate) fn read(file: &[u8], book: &mut Book) -> Result<(), ReadError> {
         return read_stream(file, book);
     }
     let mut compound = cfb::CompoundFile::open(Cursor::new(file)).map_err(damaged)?;
-    let name = ["Workbook", "Book"]
-        .into_iter()
-        .find(|name| compound.is_stream(name));
+    let name = ["Workbook", "Book"].into_iter().find(|name| compound.is_stream(name));
     let name = name.ok_or_else(|| damaged("it has a password, or is another kind of document"))?;
     let part = compound.open_stream(name).map_err(damaged)?;
     let length = part.len().min(file.len() as u64);
     book.reserve(length as usize)?;
     let mut stream = Vec::with_capacity(length as usize);
-    part.take(length)
-        .read_to_end(&mut stream)
-        .map_err(damaged)?;
+    part.take(length).read_to_end(&mut stream).map_err(damaged)?;
     drop(compound);
     read_stream(&stream, book)
 }
@@ -123,11 +119,7 @@ fn read_stream(stream: &[u8], book: &mut Book) -> Result<(), ReadError> {
     }
 }
 
-fn add_merged(
-    record: &mut Record<'_>,
-    sheet: &mut Sheet,
-    book: &mut Book,
-) -> Result<(), ReadError> {
+fn add_merged(record: &mut Record<'_>, sheet: &mut Sheet, book: &mut Book) -> Result<(), ReadError> {
     for _ in 0..record.u16()? {
         let [first, last, column] = [record.u16()?, record.u16()?, record.u16()?].map(u32::from);
         record.skip(2)?;
@@ -202,12 +194,10 @@ impl Globals {
                 Some(position) => position,
                 None => return Ok(()),
             },
-            FORMULA | MUL_RK | RK | NUMBER | LABEL | RICH_LABEL | LABEL_SST | BOOL_ERR => {
-                Position {
-                    at: (record.u16()?.into(), record.u16()?.into()),
-                    format: record.u16()?,
-                }
-            }
+            FORMULA | MUL_RK | RK | NUMBER | LABEL | RICH_LABEL | LABEL_SST | BOOL_ERR => Position {
+                at: (record.u16()?.into(), record.u16()?.into()),
+                format: record.u16()?,
+            },
             _ => return Ok(()),
         };
         loop {
@@ -230,11 +220,7 @@ impl Globals {
     }
 
     /// `None` for a formula whose result is a text.
-    fn content(
-        &self,
-        record: &mut Record<'_>,
-        format: u16,
-    ) -> Result<Option<Content<'_>>, ReadError> {
+    fn content(&self, record: &mut Record<'_>, format: u16) -> Result<Option<Content<'_>>, ReadError> {
         Ok(Some(match record.kind {
             RK | MUL_RK => self.number(rk_number(record.u32()?), format),
             NUMBER => self.number(f64::from_le_bytes(record.bytes()?), format),
@@ -265,11 +251,7 @@ impl Globals {
         let defined = self.number_formats.get(&format).copied();
         let (is_date, digits) = defined.unwrap_or((is_built_in, 0));
         let mut content = if is_date {
-            Content::date(ExcelDateTime::new(
-                number,
-                ExcelDateTimeType::DateTime,
-                self.is_1904,
-            ))
+            Content::date(ExcelDateTime::new(number, ExcelDateTimeType::DateTime, self.is_1904))
         } else {
             Content::number(number)
         };
@@ -284,11 +266,7 @@ fn rk_number(bits: u32) -> f64 {
         0 => f64::from_bits(u64::from(bits & !3) << 32),
         _ => f64::from(bits as i32 >> 2),
     };
-    if bits & 1 == 0 {
-        number
-    } else {
-        number / 100.0
-    }
+    if bits & 1 == 0 { number } else { number / 100.0 }
 }
 
 fn boolean_or_error([value, is_error]: [u8; 2]) -> Content<'static> {

@@ -22,18 +22,11 @@ pub(crate) fn read(file: &[u8], archive: Archive<'_>, book: &mut Book) -> Result
         read: Cell::new(0),
         refusal: Cell::new(None),
     };
-    read_sheets(file, &guard, has_merged, book)
-        .map_err(|error| guard.refusal.take().unwrap_or(error))
+    read_sheets(file, &guard, has_merged, book).map_err(|error| guard.refusal.take().unwrap_or(error))
 }
 
-fn read_sheets(
-    file: &[u8],
-    guard: &Guard,
-    has_merged: bool,
-    book: &mut Book,
-) -> Result<(), ReadError> {
-    let mut workbook: Xlsx<_> =
-        Xlsx::new(GuardedFile(Cursor::new(file), guard)).map_err(damaged)?;
+fn read_sheets(file: &[u8], guard: &Guard, has_merged: bool, book: &mut Book) -> Result<(), ReadError> {
+    let mut workbook: Xlsx<_> = Xlsx::new(GuardedFile(Cursor::new(file), guard)).map_err(damaged)?;
     guard.read.set(0);
     // calamine does without a theme that it cannot read.
     guard.refusal.set(None);
@@ -100,11 +93,7 @@ impl Read for GuardedFile<'_> {
         if file.position() == guard.directory {
             guard.is_open.set(true);
         }
-        if let Some(reason) = guard
-            .unreadable
-            .get(&file.position())
-            .filter(|_| guard.is_open.get())
-        {
+        if let Some(reason) = guard.unreadable.get(&file.position()).filter(|_| guard.is_open.get()) {
             guard.refusal.set(Some(reason.clone()));
             return Err(io::ErrorKind::InvalidData.into());
         }

@@ -40,10 +40,7 @@ struct Counts {
 }
 
 /// Reserves calamine's memory in `book`. Also returns whether any cells are merged.
-pub(crate) fn count(
-    mut archive: Archive<'_>,
-    book: &mut Book,
-) -> Result<(Unreadable, bool), ReadError> {
+pub(crate) fn count(mut archive: Archive<'_>, book: &mut Book) -> Result<(Unreadable, bool), ReadError> {
     let (mut counts, mut unreadable) = (Counts::default(), Unreadable::new());
     for part in 0..archive.len() {
         let part = archive.by_index(part).map_err(damaged)?;

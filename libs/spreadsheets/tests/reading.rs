@@ -33,11 +33,7 @@ fn read(file: &[u8]) -> Result<Vec<Sheet>, ReadError> {
 fn lines(sheet: &Sheet) -> Vec<String> {
     let line = |row: spreadsheets::Row<'_>| {
         let struck = row.struck_column().map_or("", |_| " struck");
-        format!(
-            "{}{struck}: {}",
-            row.line,
-            row.cells().collect::<Vec<_>>().join("|")
-        )
+        format!("{}{struck}: {}", row.line, row.cells().collect::<Vec<_>>().join("|"))
     };
     sheet.rows().map(line).collect()
 }
@@ -46,9 +42,7 @@ fn lines(sheet: &Sheet) -> Vec<String> {
 fn archive(parts: &[(&str, &str)], padding: usize) -> Vec<u8> {
     let mut archive = zip::ZipWriter::new(Cursor::new(Vec::new()));
     let padding = vec![0xff; padding];
-    let parts = parts
-        .iter()
-        .map(|(name, xml)| (*name, xml.as_bytes(), Deflated));
+    let parts = parts.iter().map(|(name, xml)| (*name, xml.as_bytes(), Deflated));
     for (name, content, method) in parts.chain([("picture.bmp", &*padding, Stored)]) {
         let options = SimpleFileOptions::default().compression_method(method);
         archive.start_file(name, options).expect("a new name");
@@ -65,10 +59,7 @@ fn xlsx(rows: &str, strings: &str, padding: usize) -> Vec<u8> {
     };
     let parts = [
         ("_rels/.rels", &*link("officeDocument", "xl/workbook.xml")),
-        (
-            "xl/_rels/workbook.xml.rels",
-            &link("worksheet", "sheet.png"),
-        ),
+        ("xl/_rels/workbook.xml.rels", &link("worksheet", "sheet.png")),
         (
             "xl/workbook.xml",
             r#"<workbook><sheets><sheet name="A" r:id="r1"/></sheets></workbook>"#,
@@ -95,28 +86,17 @@ fn ods_row(lines: u32, columns: u32, text: &str) -> String {
 
 fn record(kind: u16, parts: &[&[u8]]) -> Vec<u8> {
     let data = parts.concat();
-    [
-        &kind.to_le_bytes()[..],
-        &(data.len() as u16).to_le_bytes(),
-        &data,
-    ]
-    .concat()
+    [&kind.to_le_bytes()[..], &(data.len() as u16).to_le_bytes(), &data].concat()
 }
 
 /// A cell of an XLS file, with the first format.
 fn xls_cell(kind: u16, line: u16, column: u16, value: &[u8]) -> Vec<u8> {
-    record(
-        kind,
-        &[&line.to_le_bytes(), &column.to_le_bytes(), &[0, 0], value],
-    )
+    record(kind, &[&line.to_le_bytes(), &column.to_le_bytes(), &[0, 0], value])
 }
 
 /// `version` is 5 for Excel 95, and 6 for later ones.
 fn xls(version: u8, globals: &[u8], cells: &[u8]) -> Vec<u8> {
-    let (start, end) = (
-        |kind| record(0x809, &[&[0, version, kind, 0]]),
-        record(0xa, &[]),
-    );
+    let (start, end) = (|kind| record(0x809, &[&[0, version, kind, 0]]), record(0xa, &[]));
     let mut file = cfb::CompoundFile::create(Cursor::new(Vec::new())).expect("memory");
     let mut stream = file.create_stream("Workbook").expect("a new name");
     let records = [&start(5), globals, &end, &start(0x10), cells, &end].concat();
@@ -168,10 +148,7 @@ fn a_named_style_of_ods_strikes_through() {
     let content = r#"<s:style s:name="ce1" s:parent-style-name="Gone"/><o:spreadsheet><t:table><t:table-row>
         <t:table-cell t:style-name="ce1"><x:p>TK-1</x:p></t:table-cell></t:table-row></t:table></o:spreadsheet>"#;
     let file = archive(&[("content.xml", content), ("styles.xml", styles)], 0);
-    assert_eq!(
-        lines(&read(&file).expect("a workbook")[0]),
-        ["1 struck: TK-1"]
-    );
+    assert_eq!(lines(&read(&file).expect("a workbook")[0]), ["1 struck: TK-1"]);
 }
 
 #[test]
@@ -192,9 +169,8 @@ fn a_merged_cell_is_in_each_of_its_rows() {
     let _alone = alone();
     let cell = |at: &str, value: u8| format!(r#"<c r="{at}"><v>{value}</v></c>"#);
     let rows = [cell("A1", 1), cell("B2", 2), cell("B4", 3)].concat();
-    let xlsx_rows = format!(
-        r#"<row>{rows}</row></sheetData><mergeCells><mergeCell ref="A1:A3"/></mergeCells><sheetData>"#
-    );
+    let xlsx_rows =
+        format!(r#"<row>{rows}</row></sheetData><mergeCells><mergeCell ref="A1:A3"/></mergeCells><sheetData>"#);
     let ods_rows = r#"<t:table-row><t:table-cell o:value="1" t:number-rows-spanned="3"/></t:table-row>
         <t:table-row><t:covered-table-cell/><t:table-cell o:value="2"/></t:table-row><t:table-row/>
         <t:table-row><t:table-cell/><t:table-cell o:value="3"/></t:table-row>"#;
@@ -222,31 +198,16 @@ fn excel_95_has_a_code_page_and_cells_in_any_order() {
         xls_cell(0x204, 1, 0, b"\x03\x00\xc8\xe2\xe0"),
         xls_cell(0x203, 0, 9, &1.5_f64.to_le_bytes()),
     ];
-    let file = xls(
-        5,
-        &record(0x42, &[&1251_u16.to_le_bytes()]),
-        &cells.concat(),
-    );
-    assert_eq!(
-        lines(&read(&file).expect("a workbook")[0]),
-        ["1: |1.5", "2: Ива|"]
-    );
-    let bare = [
-        record(0x809, &[&[0, 0, 0x10, 0]]),
-        cells[1].clone(),
-        record(0xa, &[]),
-    ];
-    assert_eq!(
-        lines(&read(&bare.concat()).expect("a sheet")[0]),
-        ["1: 1.5"]
-    );
+    let file = xls(5, &record(0x42, &[&1251_u16.to_le_bytes()]), &cells.concat());
+    assert_eq!(lines(&read(&file).expect("a workbook")[0]), ["1: |1.5", "2: Ива|"]);
+    let bare = [record(0x809, &[&[0, 0, 0x10, 0]]), cells[1].clone(), record(0xa, &[])];
+    assert_eq!(lines(&read(&bare.concat()).expect("a sheet")[0]), ["1: 1.5"]);
 }
 
 #[test]
 fn html_tables_are_read_and_other_markup_is_refused() {
     let _alone = alone();
-    let page =
-        "Warning: slow query\n<HTML><style>td { a: '<td>' }</style><!-- <table> --><TABLE border=1>
+    let page = "Warning: slow query\n<HTML><style>td { a: '<td>' }</style><!-- <table> --><TABLE border=1>
         <tr><th colspan=2>Sold<th title='a > b'>Name
         <tr><td rowspan=\"2\">A<td>TK-1</td><td><b>Zo&euml;</b>&nbsp;R&#246;sch<br>&amp; R&D
         <tr><td><del>TK-2</del><td>1 < 2</table><table><tr><td>End</HTML>";
@@ -255,25 +216,15 @@ fn html_tables_are_read_and_other_markup_is_refused() {
     let sheets = read(page.as_bytes()).expect("tables");
     assert_eq!(
         lines(&sheets[0]),
-        [
-            "1: Sold||Name",
-            "2: A|TK-1|Zoë Rösch & R&D",
-            "3 struck: A|TK-2|1 < 2"
-        ]
+        ["1: Sold||Name", "2: A|TK-1|Zoë Rösch & R&D", "3 struck: A|TK-2|1 < 2"]
     );
-    assert_eq!(
-        (&*sheets[1].name, lines(&sheets[1])),
-        ("2", vec!["1: End".to_owned()])
-    );
+    assert_eq!((&*sheets[1].name, lines(&sheets[1])), ("2", vec!["1: End".to_owned()]));
     for markup in [
         "<html><p>Please sign in</p></html>",
         "<?xml version=\"1.0\"?>\n<Workbook><Table><Row><Cell>TK-1</Cell></Row></Table></Workbook>",
         "MIME-Version: 1.0\n\n<table><tr><td class=3Dx>TK-1</td></tr></table>",
     ] {
-        assert_eq!(
-            read(markup.as_bytes()).err(),
-            Some(ReadError::MarkupWithoutTable)
-        );
+        assert_eq!(read(markup.as_bytes()).err(), Some(ReadError::MarkupWithoutTable));
     }
     for text in ["<ada@example.org>\n</b>", "code,name\nTK-1,<table><td>"] {
         assert_eq!(read(text.as_bytes()).expect("a text")[0].rows().len(), 2);
@@ -296,9 +247,8 @@ fn cells_of_html_have_the_text_that_a_browser_shows() {
 fn large_parts_of_a_page_beside_its_cells_take_little_memory() {
     let _alone = alone();
     let long = "a ".repeat(3 << 20);
-    let page = format!(
-        "<html><script>{long}</script><!--{long}-->{long}<p {long}><table><td><img src='{long}'>TK-1</table>"
-    );
+    let page =
+        format!("<html><script>{long}</script><!--{long}-->{long}<p {long}><table><td><img src='{long}'>TK-1</table>");
     let (sheets, used) = measured(page.as_bytes());
     assert_eq!(lines(&sheets.expect("a table")[0]), ["1: TK-1"]);
     assert!(used < 4, "{used} MiB");
@@ -323,11 +273,7 @@ fn a_value_in_cdata_is_read_like_any_other() {
 fn far_cells_and_long_cells_are_read_in_little_memory() {
     let _alone = alone();
     let long = "a ".repeat(16_000);
-    let far_ods = [
-        ods_row(1, 1, &long),
-        ods_row(1_048_574, 16_384, ""),
-        ods_row(1, 1, "b"),
-    ];
+    let far_ods = [ods_row(1, 1, &long), ods_row(1_048_574, 16_384, ""), ods_row(1, 1, "b")];
     let far_xls = [
         xls_cell(0x27e, 0, 0, &[6, 0, 0, 0]),
         xls_cell(0x27e, 65_535, 255, &[6, 0, 0, 0]),
@@ -369,9 +315,7 @@ fn files_that_expand_are_refused_within_their_memory() {
     };
     let (long, text) = ("a ".repeat(4 << 20), "a".repeat(1_000));
     let strings = record(0xfc, &[&[0; 8], &[0xe8, 3, 0], &[0xe4; 1_000]]);
-    let shared: Vec<u8> = (0..20_000)
-        .flat_map(|line| xls_cell(0xfd, line, 0, &[0; 4]))
-        .collect();
+    let shared: Vec<u8> = (0..20_000).flat_map(|line| xls_cell(0xfd, line, 0, &[0; 4])).collect();
     let mut directory = [&b"PK\x03\x04"[..], &[0; 10_000], b"PK\x06\x06"].concat();
     directory.extend([44, 0, 0, 1 << 24, 1 << 24].map(u64::to_le_bytes).concat());
     for (file, expected, mib_max) in [
@@ -383,35 +327,18 @@ fn files_that_expand_are_refused_within_their_memory() {
         ),
         (xlsx(&"<a>".repeat(100_000), "", 0), "nested", 4),
         (ods(&ods_row(1, 1, &long), 100_000), "bytes in one cell", 4),
-        (
-            ods(&ods_row(1 << 20, 1 << 14, "1"), 0),
-            "bytes in its cells",
-            8,
-        ),
-        (
-            ods(&ods_row(1 << 20, 1 << 14, &text), 2 << 20),
-            "134217728 bytes",
-            136,
-        ),
+        (ods(&ods_row(1 << 20, 1 << 14, "1"), 0), "bytes in its cells", 8),
+        (ods(&ods_row(1 << 20, 1 << 14, &text), 2 << 20), "134217728 bytes", 136),
         (xls(6, &strings, &shared), "bytes in its cells", 48),
+        (format!("<table><td>{long}</table>").into(), "bytes in one cell", 4),
         (
-            format!("<table><td>{long}</table>").into(),
-            "bytes in one cell",
-            4,
-        ),
-        (
-            ["<table>", &"<tr><td colspan=16000>".repeat(10_000)]
-                .concat()
-                .into(),
+            ["<table>", &"<tr><td colspan=16000>".repeat(10_000)].concat().into(),
             "bytes in memory",
             4,
         ),
         (
             ods(
-                &ods_row(10_000, 1, "1").replace(
-                    "t:number-col",
-                    r#"t:number-rows-spanned="9999" t:number-col"#,
-                ),
+                &ods_row(10_000, 1, "1").replace("t:number-col", r#"t:number-rows-spanned="9999" t:number-col"#),
                 0,
             ),
             "bytes in its cells",
@@ -421,10 +348,7 @@ fn files_that_expand_are_refused_within_their_memory() {
         (directory, "5000 parts", 1),
     ] {
         let (sheets, used) = measured(&file);
-        let refusal = sheets
-            .err()
-            .map(|error| error.to_string())
-            .unwrap_or_default();
+        let refusal = sheets.err().map(|error| error.to_string()).unwrap_or_default();
         assert!(
             refusal.contains(expected) && used <= mib_max,
             "{expected}: {refusal}, {used} MiB"

@@ -73,9 +73,7 @@ fn collect(folder: &Path, parents: &[&str], files: &mut Vec<File>) -> Result<(),
 
 fn read_text(path: &Path) -> Result<String, FileError> {
     let bytes = fs::read(path).map_err(|error| FileError::new(path, error))?;
-    let text = String::from_utf8(bytes)
-        .ok()
-        .filter(|it| !it.contains('\0'));
+    let text = String::from_utf8(bytes).ok().filter(|it| !it.contains('\0'));
     let text = text.ok_or_else(|| FileError::new(path, "save the file as UTF-8"))?;
     let text = text.trim_start_matches('\u{feff}');
     Ok(text.replace("\r\n", "\n").replace('\r', "\n"))

@@ -47,8 +47,7 @@ pub fn generate_part(part: &Part) {
     let from_cargo = |name| PathBuf::from(env::var_os(name).expect("Cargo sets it"));
     println!("cargo::rerun-if-changed={}", part.folder);
     match module(&from_cargo("CARGO_MANIFEST_DIR").join(part.folder), part) {
-        Ok(code) => fs::write(from_cargo("OUT_DIR").join("texts.rs"), code)
-            .expect("Cargo's folder is writable"),
+        Ok(code) => fs::write(from_cargo("OUT_DIR").join("texts.rs"), code).expect("Cargo's folder is writable"),
         Err(error) => println!("cargo::error={error}"),
     }
 }
@@ -98,10 +97,7 @@ fn variables<'a>(definition: &Definition<'a>) -> Option<Vec<&'a str>> {
 fn table(name: &str, messages: &[(&str, Vec<&str>)], versions: &[&File]) -> String {
     let messages = messages.iter().map(|(id, it)| format!("({id:?}, &{it:?})"));
     let messages = messages.collect::<Vec<_>>().join(", ");
-    let files: Vec<_> = versions
-        .iter()
-        .map(|it| (&it.language, &it.source))
-        .collect();
+    let files: Vec<_> = versions.iter().map(|it| (&it.language, &it.source)).collect();
     format!("locale::Table {{ name: {name:?}, messages: &[{messages}], files: &{files:?} }}")
 }
 
@@ -116,11 +112,7 @@ fn table_struct(table: &str, index: usize, messages: &[(&str, Vec<&str>)], part:
             0 => ("&'static str".to_owned(), "text"),
             count => (format!("locale::Message<{count}>"), "message"),
         };
-        let visibility = if part.is_public(table, id) {
-            "pub"
-        } else {
-            "pub(crate)"
-        };
+        let visibility = if part.is_public(table, id) { "pub" } else { "pub(crate)" };
         fields.push(format!("{visibility} {field}: {kind},\n"));
         values.push(format!("{field}: all[{at}].{getter}(),\n"));
     }

@@ -4,8 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternElement};
 
-const UNSUPPORTED: &str =
-    "attributes, terms, functions and references are not supported; a variable begins with $";
+const UNSUPPORTED: &str = "attributes, terms, functions and references are not supported; a variable begins with $";
 
 /// One message of a file.
 pub struct Definition<'a> {
@@ -29,11 +28,7 @@ pub struct SyntaxError {
 /// The first entry that is malformed, unsupported or repeated.
 pub fn parse(source: &str) -> Result<BTreeMap<&str, Definition<'_>>, SyntaxError> {
     let at = |offset: usize, reason: String| SyntaxError {
-        line: 1 + source
-            .bytes()
-            .take(offset)
-            .filter(|it| *it == b'\n')
-            .count(),
+        line: 1 + source.bytes().take(offset).filter(|it| *it == b'\n').count(),
         reason,
     };
     let at_id = |id: &str, reason: &str| {
@@ -69,10 +64,7 @@ pub fn parse(source: &str) -> Result<BTreeMap<&str, Definition<'_>>, SyntaxError
     Ok(definitions)
 }
 
-fn add_variables<'a>(
-    pattern: &Pattern<&'a str>,
-    variables: &mut BTreeSet<&'a str>,
-) -> Result<(), &'static str> {
+fn add_variables<'a>(pattern: &Pattern<&'a str>, variables: &mut BTreeSet<&'a str>) -> Result<(), &'static str> {
     for element in &pattern.elements {
         let PatternElement::Placeable { expression } = element else {
             continue;

@@ -23,9 +23,7 @@ pub struct Entry {
 /// It has no `METHOD`, because it is no message between calendars (RFC 5546): people add the entries themselves.
 pub fn file(entries: &[Entry], time: impl Fn(u64) -> String) -> String {
     let events: String = entries.iter().map(|entry| entry.component(&time)).collect();
-    format!(
-        "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Usher//Tickets//EN\r\n{events}END:VCALENDAR\r\n"
-    )
+    format!("BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Usher//Tickets//EN\r\n{events}END:VCALENDAR\r\n")
 }
 
 impl Entry {
@@ -35,11 +33,7 @@ impl Entry {
     }
 
     fn component(&self, time: &impl Fn(u64) -> String) -> String {
-        let status = if self.is_cancelled {
-            "CANCELLED"
-        } else {
-            "CONFIRMED"
-        };
+        let status = if self.is_cancelled { "CANCELLED" } else { "CONFIRMED" };
         // Calendars accept only an update with a higher number. A counter of changes would go back with a restore; the time does not.
         let seconds = self.written_at_ms.saturating_sub(SEQUENCE_EPOCH_MS) / 1_000;
         let sequence = seconds + u64::from(self.is_cancelled);

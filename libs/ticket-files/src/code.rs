@@ -21,8 +21,7 @@ const USUAL: ECL = ECL::M;
 const SIDE_MAX: usize = 45;
 
 /// Codes by their content. Each takes about 2 kB. The page with the tickets and the email ask for them at the same moment.
-static CODES: LazyLock<Cache<String, Result<Arc<Code>, String>>> =
-    LazyLock::new(|| Cache::new(2_048));
+static CODES: LazyLock<Cache<String, Result<Arc<Code>, String>>> = LazyLock::new(|| Cache::new(2_048));
 
 /// The dark modules of a code.
 pub(crate) struct Code {
@@ -83,11 +82,7 @@ fn encode(content: &str) -> Result<QRCode, String> {
     }
     // A shop with a long address.
     let smaller = code(ECL::L)?;
-    Ok(if smaller.size <= SIDE_MAX {
-        smaller
-    } else {
-        usual
-    })
+    Ok(if smaller.size <= SIDE_MAX { smaller } else { usual })
 }
 
 /// The code as an SVG image.
@@ -169,16 +164,9 @@ mod tests {
         };
         for length in 122..=225 {
             let text: String = (0..length).map(&mut letter).collect();
-            assert_eq!(
-                ticket_qr::rows(&text).is_some(),
-                (123..=224).contains(&length)
-            );
+            assert_eq!(ticket_qr::rows(&text).is_some(), (123..=224).contains(&length));
             let expected = Code::of_library(&encode(&text).expect("a short content"));
-            assert_eq!(
-                Code::of(&text).expect("a short content").runs,
-                expected.runs,
-                "{text}"
-            );
+            assert_eq!(Code::of(&text).expect("a short content").runs, expected.runs, "{text}");
         }
         for other in ["1", "a", "\n"] {
             assert_eq!(ticket_qr::rows(&other.repeat(160)), None);

@@ -97,8 +97,7 @@ impl Drawing {
         surface.set_stroke(None);
         let is_same = |known: &Floor<'_>| {
             let other = known.drawing;
-            (known.scale, other.frame, &other.areas, &other.stages)
-                == (scale, self.frame, &self.areas, &self.stages)
+            (known.scale, other.frame, &other.areas, &other.stages) == (scale, self.frame, &self.areas, &self.stages)
         };
         if !floor.as_ref().is_some_and(is_same) {
             *floor = self.floor(surface, in_units).map(|graphic| Floor {
@@ -119,8 +118,7 @@ impl Drawing {
             (seat, colour, 7.5, true),
         ] {
             // Dots that overlap, as the chairs of a stadium do, are a line.
-            let is_joined =
-                |a: &[f32; 2], b: &[f32; 2]| !are_dots || length(minus(*a, *b)) <= width * UNITS;
+            let is_joined = |a: &[f32; 2], b: &[f32; 2]| !are_dots || length(minus(*a, *b)) <= width * UNITS;
             let mut path = PathBuilder::new();
             for line in in_units(points).chunk_by(is_joined) {
                 push_line(&mut path, line);
@@ -135,11 +133,7 @@ impl Drawing {
     }
 
     /// `None` if the hall has neither blocks nor stages.
-    fn floor(
-        &self,
-        page: &mut Surface<'_>,
-        in_units: impl Fn(&[[f32; 2]]) -> Vec<[f32; 2]>,
-    ) -> Option<Graphic> {
+    fn floor(&self, page: &mut Surface<'_>, in_units: impl Fn(&[[f32; 2]]) -> Vec<[f32; 2]>) -> Option<Graphic> {
         let (mut stream, mut is_drawn) = (page.stream_builder(), false);
         let mut surface = stream.surface();
         for (outlines, colour) in [(&self.areas, FLOOR), (&self.stages, INK)] {

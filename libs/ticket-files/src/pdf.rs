@@ -17,16 +17,13 @@ use krilla::page::PageSettings;
 use krilla::paint::{LineCap, Stroke};
 use krilla::surface::Surface;
 use krilla::tagging::{
-    Artifact, ArtifactType, ContentTag, Identifier, SpanTag, TableHeaderScope, Tag, TagGroup,
-    TagTree,
+    Artifact, ArtifactType, ContentTag, Identifier, SpanTag, TableHeaderScope, Tag, TagGroup, TagTree,
 };
 
 use crate::code::Code;
 use crate::document::{Document, Page};
 use crate::drawing::{Floor, INK, fill, stroke};
-use crate::layout::{
-    Element, HEIGHT, Placed, Role, Sheet, WIDTH, receipt_sheets, report_sheets, sheets,
-};
+use crate::layout::{Element, HEIGHT, Placed, Role, Sheet, WIDTH, receipt_sheets, report_sheets, sheets};
 use crate::receipt::Receipt;
 use crate::report::Report;
 
@@ -90,9 +87,7 @@ fn file(
 ) -> Result<Vec<u8>, String> {
     let accessible = ConfigurationBuilder::new().with_accessibility_validator(Accessibility::UA1);
     let settings = SerializeSettings {
-        configuration: accessible
-            .finish()
-            .expect("some version of PDF fits PDF/UA-1"),
+        configuration: accessible.finish().expect("some version of PDF fits PDF/UA-1"),
         compress_content_streams,
         ..SerializeSettings::default()
     };
@@ -117,12 +112,9 @@ fn file(
     file.set_outline(outline);
     file.set_tag_tree(tree);
     // Programs show the title and the outline in fonts of their own.
-    let metadata = Metadata::new()
-        .title(or_ticket(title))
-        .language(language.to_owned());
+    let metadata = Metadata::new().title(or_ticket(title)).language(language.to_owned());
     file.set_metadata(metadata);
-    file.finish()
-        .map_err(|error: KrillaError| format!("{error:?}"))
+    file.finish().map_err(|error: KrillaError| format!("{error:?}"))
 }
 
 /// A text for screen readers, which PDF/UA does not allow to be empty.
@@ -139,11 +131,7 @@ struct Writer<'a> {
 }
 
 impl Writer<'_> {
-    fn element<'a>(
-        &mut self,
-        element: &Element<'a>,
-        floor: &mut Option<Floor<'a>>,
-    ) -> Result<(), String> {
+    fn element<'a>(&mut self, element: &Element<'a>, floor: &mut Option<Floor<'a>>) -> Result<(), String> {
         match element {
             Element::Text(role, parts) => self.text(*role, parts),
             Element::Plate(place, colour) => self.plate(*place, *colour),
@@ -288,11 +276,7 @@ impl Writer<'_> {
         Ok(())
     }
 
-    fn push(
-        &mut self,
-        tag: impl Into<krilla::tagging::TagKind>,
-        content: impl IntoIterator<Item = Identifier>,
-    ) {
+    fn push(&mut self, tag: impl Into<krilla::tagging::TagKind>, content: impl IntoIterator<Item = Identifier>) {
         let mut group = TagGroup::new(tag);
         content.into_iter().for_each(|content| group.push(content));
         self.tags.push(group);

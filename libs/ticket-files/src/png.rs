@@ -14,11 +14,7 @@ pub enum Pixels<'a> {
 ///
 /// # Panics
 /// The size is zero, or the lines do not match it.
-pub fn png<'a>(
-    [width, height]: [u32; 2],
-    pixels: &Pixels<'_>,
-    lines: impl Iterator<Item = &'a [u8]>,
-) -> Vec<u8> {
+pub fn png<'a>([width, height]: [u32; 2], pixels: &Pixels<'_>, lines: impl Iterator<Item = &'a [u8]>) -> Vec<u8> {
     let mut file = Vec::new();
     let mut encoder = Encoder::new(&mut file, width, height);
     match pixels {
@@ -40,9 +36,7 @@ pub fn png<'a>(
     }
     let mut writer = encoder.write_header().expect("the size is not zero");
     let data = lines.collect::<Vec<_>>().concat();
-    writer
-        .write_image_data(&data)
-        .expect("the lines match the size");
+    writer.write_image_data(&data).expect("the lines match the size");
     writer.finish().expect("writing to memory cannot fail");
     file
 }

@@ -69,17 +69,13 @@ pub(crate) fn rows(text: &str) -> Option<Vec<u64>> {
     let codewords = format.codewords(text)?;
     let template = format.template.get_or_init(|| Template::new(format));
     let mut inverted = empty(template.masked[0][0].len());
-    let differences = codewords
-        .iter()
-        .zip(&template.codewords)
-        .map(|(a, b)| a ^ b);
+    let differences = codewords.iter().zip(&template.codewords).map(|(a, b)| a ^ b);
     for (difference, positions) in differences.zip(template.positions.chunks(8)) {
         for (bit, &[row, column]) in positions.iter().enumerate() {
             set(&mut inverted, row, column, difference & (0x80 >> bit) != 0);
         }
     }
-    let with_mask =
-        |masked: &Modules| [0, 1].map(|side| combine(&masked[side], &inverted[side], |a, b| a ^ b));
+    let with_mask = |masked: &Modules| [0, 1].map(|side| combine(&masked[side], &inverted[side], |a, b| a ^ b));
     let codes = template.masked.iter().map(with_mask);
     let [rows, _] = codes.min_by_key(penalty)?;
     Some(rows)
@@ -107,9 +103,7 @@ impl Format {
     fn codewords(&self, text: &str) -> Option<Vec<u8>> {
         let value = |letter: &u8| ALPHABET.iter().position(|known| known == letter);
         let mut bits = Vec::new();
-        let mut push = |value: usize, count: usize| {
-            bits.extend((0..count).rev().map(|bit| (value >> bit) as u8 & 1))
-        };
+        let mut push = |value: usize, count: usize| bits.extend((0..count).rev().map(|bit| (value >> bit) as u8 & 1));
         push(0b0010, 4);
         push(text.len(), 9);
         for pair in text.as_bytes().chunks(2) {
@@ -182,9 +176,7 @@ fn penalty([rows, columns]: &Modules) -> u32 {
 /// For each line but the last, the modules that have the same colour in the next line.
 fn equal_to_next(lines: &[u64]) -> impl Iterator<Item = u64> {
     let all = (1_u64 << lines.len()) - 1;
-    lines
-        .array_windows()
-        .map(move |[line, next]| !(line ^ next) & all)
+    lines.array_windows().map(move |[line, next]| !(line ^ next) & all)
 }
 
 /// The penalty for long runs and for imitations of a finder pattern, in the direction from one line to the next.

@@ -11,8 +11,7 @@ use ticket_files::{Document, Drawing, Logo, Page, Receipt, Table, code_png, pdf,
 
 fn ticket(number: usize) -> Page {
     let fact = |name: &str, value: &str| (name.to_owned(), value.to_owned());
-    let chairs =
-        (0..30).flat_map(|row| (0..40).map(move |seat| [seat as f32 * 53.0, row as f32 * 95.0]));
+    let chairs = (0..30).flat_map(|row| (0..40).map(move |seat| [seat as f32 * 53.0, row as f32 * 95.0]));
     Page {
         event: "The Cherry Orchard".to_owned(),
         seller: "Old Theatre".to_owned(),
@@ -28,8 +27,7 @@ fn ticket(number: usize) -> Page {
             fact("Enter by", "Door 2"),
         ],
         code: format!("{number}.{}", "eyJ2IjoxLCJ0IjoiYWJj".repeat(18)),
-        hint: "Show this code at the door, on paper or on your phone. It admits one person, once."
-            .to_owned(),
+        hint: "Show this code at the door, on paper or on your phone. It admits one person, once.".to_owned(),
         notes: vec![
             fact("Łucja Žáková", "Ticket 1 of 2, order 7K4M"),
             fact("€68.00", "Fees and tax included"),
@@ -64,10 +62,7 @@ fn the_code_of_a_printed_ticket_can_be_read() {
     if let Ok(path) = std::env::var("TICKET_PDF") {
         std::fs::write(path, &file).expect("the path can be written");
     }
-    let (Some(pdftoppm), Some(zbarimg)) = (
-        debian("pdftoppm", "poppler-utils"),
-        debian("zbarimg", "zbar-tools"),
-    ) else {
+    let (Some(pdftoppm), Some(zbarimg)) = (debian("pdftoppm", "poppler-utils"), debian("zbarimg", "zbar-tools")) else {
         return;
     };
     let dir = std::env::temp_dir().join(format!("usher-ticket-{}", std::process::id()));
@@ -92,12 +87,7 @@ fn the_code_of_a_printed_ticket_can_be_read() {
 }
 
 fn invoice(lines: usize) -> Receipt<'static> {
-    let texts = |texts: &[&str]| {
-        texts
-            .iter()
-            .map(|text| (*text).to_owned())
-            .collect::<Vec<_>>()
-    };
+    let texts = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect::<Vec<_>>();
     let fact = |name: &str, value: &str| (name.to_owned(), value.to_owned());
     let line = |number: usize| {
         let name = format!("Adults, Block {}", number + 1);
@@ -113,12 +103,7 @@ fn invoice(lines: usize) -> Receipt<'static> {
             "12345 Lindhaven, DE",
             "VAT ID DE123456789",
         ]),
-        recipient: texts(&[
-            "Ost & Sons",
-            "Market 1",
-            "1010 Vienna, AT",
-            "VAT ID ATU12345678",
-        ]),
+        recipient: texts(&["Ost & Sons", "Market 1", "1010 Vienna, AT", "VAT ID ATU12345678"]),
         facts: vec![
             fact("Number", "7K4MQ2XA-1-123"),
             fact("Date", "Friday 18 December 2026"),
@@ -128,13 +113,7 @@ fn invoice(lines: usize) -> Receipt<'static> {
         subject: "The Cherry Orchard".to_owned(),
         place: "Old Theatre, Harbour Street 4, Lindhaven".to_owned(),
         lines: Table {
-            head: texts(&[
-                "Description",
-                "Quantity",
-                "Tax rate",
-                "Price (EUR)",
-                "Total (EUR)",
-            ]),
+            head: texts(&["Description", "Quantity", "Tax rate", "Price (EUR)", "Total (EUR)"]),
             rows: (0..lines).map(line).collect(),
         },
         total: fact("Paid", "136.00 EUR"),
@@ -158,12 +137,7 @@ fn a_receipt_can_be_copied_and_a_long_one_continues() {
     let (Some(short), Some(long)) = (copied("receipt", &short), copied("receipts", &long)) else {
         return;
     };
-    for text in [
-        "7K4MQ2XA-1-123",
-        "Ost & Sons",
-        "Adults, Block 1",
-        "136.00 EUR",
-    ] {
+    for text in ["7K4MQ2XA-1-123", "Ost & Sons", "Adults, Block 1", "136.00 EUR"] {
         assert!(short[0].contains(text), "{text} is not in {}", short[0]);
     }
     assert_eq!((short.len(), long.len()), (1, 3));
@@ -173,29 +147,13 @@ fn a_receipt_can_be_copied_and_a_long_one_continues() {
 
 /// Texts in all scripts that tickets are printed in: an event, a venue, a name.
 const SCRIPTS: [[&str; 3]; 14] = [
-    [
-        "Đêm nhạc Trịnh Công Sơn",
-        "Nhà hát lớn Hà Nội",
-        "Nguyễn Thị Ánh",
-    ],
-    [
-        "Αντιγόνη του Σοφοκλή",
-        "Ωδείο Ηρώδου Αττικού",
-        "Ελένη Παπαδοπούλου",
-    ],
-    [
-        "Вишнёвый сад",
-        "Большой театр, Театральная площадь",
-        "Анна Щёголева",
-    ],
+    ["Đêm nhạc Trịnh Công Sơn", "Nhà hát lớn Hà Nội", "Nguyễn Thị Ánh"],
+    ["Αντιγόνη του Σοφοκλή", "Ωδείο Ηρώδου Αττικού", "Ελένη Παπαδοπούλου"],
+    ["Вишнёвый сад", "Большой театр, Театральная площадь", "Анна Щёголева"],
     ["Գիշերային համերգ", "Օպերայի թատրոն", "Անի Սարգսյան"],
     ["თბილისის ღამე", "ოპერის თეატრი", "ნინო ბერიძე"],
     ["ערב של שירים", "היכל התרבות, תל אביב", "נועה לוי"],
-    [
-        "ليلة الموسيقى العربية",
-        "دار الأوبرا، القاهرة",
-        "فاطمة الزهراء",
-    ],
+    ["ليلة الموسيقى العربية", "دار الأوبرا، القاهرة", "فاطمة الزهراء"],
     ["งานดนตรีพื้นบ้านไทย", "ศูนย์วัฒนธรรมแห่งประเทศไทย", "สมหญิง ใจดี"],
     ["संगीत की रात", "राष्ट्रीय नाट्य विद्यालय, दिल्ली", "प्रिया शर्मा"],
     ["東京の夜", "国立劇場、千代田区", "佐藤 花子"],
@@ -283,9 +241,7 @@ fn texts_of_all_scripts_can_be_copied() {
     };
     for (page, texts) in pages.iter().zip(SCRIPTS) {
         // Words, because Poppler orders Hebrew and Arabic lines of an English page differently.
-        let words = texts
-            .iter()
-            .flat_map(|text| text.split([' ', ',', '،', '、']));
+        let words = texts.iter().flat_map(|text| text.split([' ', ',', '،', '、']));
         for word in words {
             assert!(page.contains(word), "{word} is not in {page}");
         }

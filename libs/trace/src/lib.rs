@@ -36,14 +36,12 @@ impl TraceContext {
     /// 3.2.2), or if its caller does not want the trace to be recorded.
     pub fn parse(header: &str) -> Option<Self> {
         let mut parts = header.trim().split('-');
-        let (version, trace_id, span_id, flags) =
-            (parts.next()?, parts.next()?, parts.next()?, parts.next()?);
+        let (version, trace_id, span_id, flags) = (parts.next()?, parts.next()?, parts.next()?, parts.next()?);
         let is_hex = |text: &str, length| {
             let is_digit = |byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f');
             text.len() == length && text.bytes().all(is_digit)
         };
-        let well_formed =
-            is_hex(version, 2) && is_hex(trace_id, 32) && is_hex(span_id, 16) && is_hex(flags, 2);
+        let well_formed = is_hex(version, 2) && is_hex(trace_id, 32) && is_hex(span_id, 16) && is_hex(flags, 2);
         // Later versions may append fields; version 00 must not.
         let supported = version != "ff" && (version != "00" || parts.next().is_none());
         if !well_formed || !supported {
@@ -176,11 +174,7 @@ mod tests {
         let later = VALID.replacen("00-", "cc-", 1);
         assert_eq!(TraceContext::parse(&later), Some(context));
         let later = format!("{later}-more");
-        assert_eq!(
-            TraceContext::parse(&later),
-            Some(context),
-            "additional field"
-        );
+        assert_eq!(TraceContext::parse(&later), Some(context), "additional field");
         for invalid in [
             "",
             "00",
@@ -212,8 +206,7 @@ mod tests {
     fn spans_with_the_same_parent_have_different_ids_and_the_same_trace() {
         let parent = TraceContext::parse(VALID).expect("a valid header");
         let spans = (0..100).map(|salt| Span::begin(parent, "commit", salt, 0));
-        let ids: std::collections::BTreeSet<u64> =
-            spans.map(|span| span.context().span_id).collect();
+        let ids: std::collections::BTreeSet<u64> = spans.map(|span| span.context().span_id).collect();
         assert_eq!(ids.len(), 100);
         let child = Span::begin(parent, "request", 7, 0).context();
         assert_eq!(child.trace_id, parent.trace_id);

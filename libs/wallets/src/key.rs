@@ -11,17 +11,13 @@ pub struct Key(RsaKeyPair);
 /// Why a file contains no usable key. The sentences say what to do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum KeyError {
-    #[error(
-        "the key is protected by a password; write it without one: openssl rsa -in FILE -out NEW_FILE"
-    )]
+    #[error("the key is protected by a password; write it without one: openssl rsa -in FILE -out NEW_FILE")]
     Encrypted,
     #[error(
         "this is a .p12 file; take the key out of it: openssl pkcs12 -legacy -in FILE -nocerts -nodes -out NEW_FILE"
     )]
     Archive,
-    #[error(
-        "there is no private key in the file; it has to begin with -----BEGIN PRIVATE KEY-----"
-    )]
+    #[error("there is no private key in the file; it has to begin with -----BEGIN PRIVATE KEY-----")]
     Missing,
     #[error("the key has to be an RSA key of 2048 to 4096 bits")]
     NotRsa,
@@ -55,12 +51,7 @@ impl Key {
     pub(crate) fn sign(&self, message: &[u8]) -> Vec<u8> {
         let mut signature = vec![0; self.0.public().modulus_len()];
         self.0
-            .sign(
-                &RSA_PKCS1_SHA256,
-                &SystemRandom::new(),
-                message,
-                &mut signature,
-            )
+            .sign(&RSA_PKCS1_SHA256, &SystemRandom::new(), message, &mut signature)
             .expect("a key that ring has accepted signs, and the signature has the length of its modulus");
         signature
     }

@@ -8,9 +8,7 @@ use std::io::{Cursor, Read};
 use std::process::Command;
 
 use serde_json::{Value, json};
-use test_passes::{
-    Chain, ENGLISH, GERMAN, NOW_S, PASS_TYPE, changing_digits, pictures, subject, ticket,
-};
+use test_passes::{Chain, ENGLISH, GERMAN, NOW_S, PASS_TYPE, changing_digits, pictures, subject, ticket};
 use wallets::Ticket;
 use wallets::apple::{Design, File, PassCertificate, Pictures, UpdateService, bundle};
 
@@ -28,11 +26,7 @@ fn unpack(archive: &[u8]) -> BTreeMap<String, Vec<u8>> {
     files
 }
 
-fn write(
-    certificate: &PassCertificate,
-    ticket: &Ticket,
-    pictures: &Pictures,
-) -> BTreeMap<String, Vec<u8>> {
+fn write(certificate: &PassCertificate, ticket: &Ticket, pictures: &Pictures) -> BTreeMap<String, Vec<u8>> {
     let design = Design {
         labels: &ENGLISH,
         translations: &[("en", &ENGLISH), ("de", &GERMAN)],
@@ -53,10 +47,7 @@ fn json_of(files: &BTreeMap<String, Vec<u8>>, name: &str) -> Value {
 fn a_ticket_is_signed_by_the_pass_certificate_and_lists_all_its_files() {
     let Some(chain) = Chain::new() else { return };
     let certificate = chain.certificate();
-    assert_eq!(
-        (certificate.pass_type(), certificate.team()),
-        (PASS_TYPE, "TEAM123456")
-    );
+    assert_eq!((certificate.pass_type(), certificate.team()), (PASS_TYPE, "TEAM123456"));
     let files = write(&certificate, &ticket(), &pictures());
 
     let manifest = json_of(&files, "manifest.json");
@@ -89,10 +80,7 @@ fn a_ticket_is_signed_by_the_pass_certificate_and_lists_all_its_files() {
         "the time of the signature: {printed}"
     );
     assert!(printed.contains("eContent: <ABSENT>"), "{printed}");
-    chain.write(
-        "manifest.json",
-        &[&files["manifest.json"][..], b" "].concat(),
-    );
+    chain.write("manifest.json", &[&files["manifest.json"][..], b" "].concat());
     assert!(!verify("cms").0, "a changed list has a valid signature");
 }
 
@@ -115,10 +103,7 @@ fn a_ticket_shows_what_its_holder_and_the_door_need() {
         ("backgroundColor", json!("rgb(27, 94, 122)")),
         ("foregroundColor", json!("rgb(255, 255, 255)")),
         ("logoText", json!("Old Theatre")),
-        (
-            "webServiceURL",
-            json!("https://tickets.example/api/apple-wallet"),
-        ),
+        ("webServiceURL", json!("https://tickets.example/api/apple-wallet")),
         ("authenticationToken", json!("0123456789abcdef")),
         ("voided", Value::Null),
     ] {
@@ -136,10 +121,7 @@ fn a_ticket_shows_what_its_holder_and_the_door_need() {
         .flat_map(|group| group.as_array().expect("fields"))
         .collect();
     let field = |key: &str| *fields.iter().find(|field| field["key"] == key).expect(key);
-    let mut keys: Vec<&str> = fields
-        .iter()
-        .filter_map(|field| field["key"].as_str())
-        .collect();
+    let mut keys: Vec<&str> = fields.iter().filter_map(|field| field["key"].as_str()).collect();
     keys.sort_unstable();
     keys.dedup();
     assert_eq!(keys.len(), fields.len(), "keys are unique");
@@ -155,21 +137,10 @@ fn a_ticket_shows_what_its_holder_and_the_door_need() {
         assert_eq!(field(key)["value"], value, "{key}");
     }
     assert_eq!(field("seat")["changeMessage"], "Your seat is now %@.");
-    assert_eq!(
-        field("when")["ignoresTimeZone"],
-        true,
-        "the time is that of the place"
-    );
-    for group in [
-        "headerFields",
-        "primaryFields",
-        "secondaryFields",
-        "auxiliaryFields",
-    ] {
+    assert_eq!(field("when")["ignoresTimeZone"], true, "the time is that of the place");
+    for group in ["headerFields", "primaryFields", "secondaryFields", "auxiliaryFields"] {
         assert!(
-            groups[group]
-                .as_array()
-                .is_some_and(|group| group.len() <= 4),
+            groups[group].as_array().is_some_and(|group| group.len() <= 4),
             "{group}"
         );
     }
@@ -189,10 +160,7 @@ fn a_ticket_shows_what_its_holder_and_the_door_need() {
     let german = String::from_utf8(files["de.lproj/pass.strings"].clone()).expect("a text");
     assert!(!german.contains("\"Seat\" ="), "{german}");
     let pass = json_of(&files, "pass.json");
-    assert_eq!(
-        (&pass["voided"], &pass["barcodes"]),
-        (&json!(true), &json!([]))
-    );
+    assert_eq!((&pass["voided"], &pass["barcodes"]), (&json!(true), &json!([])));
 }
 
 /// It would soon be an old one, which doors refuse.
@@ -244,13 +212,7 @@ fn files_that_do_not_fit_together_are_refused_with_a_sentence_that_helps() {
     chain.issue("site", "/CN=tickets.example", "wwdr", "pass", 300);
     chain.issue("other", &subject(PASS_TYPE), "root", "pass", 300);
     // Apple's older authority has the same name and another key.
-    chain.issue(
-        "old-wwdr",
-        "/CN=Developer Relations/OU=G4",
-        "root",
-        "ca",
-        3_000,
-    );
+    chain.issue("old-wwdr", "/CN=Developer Relations/OU=G4", "root", "ca", 3_000);
     chain.run("x509 -in pass.pem -outform DER -out pass.cer");
     chain.run("rsa -in pass.key -traditional -out pass1.key");
     chain.run("rsa -in pass.key -aes128 -passout pass:secret -out locked.key");
@@ -262,20 +224,8 @@ fn files_that_do_not_fit_together_are_refused_with_a_sentence_that_helps() {
     };
     read("pass.cer", "pass1.key", "wwdr.pem").expect("as it is downloaded from Apple");
     for (certificate, key, issuer, file, words) in [
-        (
-            "pass.key",
-            "pass.key",
-            "wwdr.pem",
-            File::Certificate,
-            "no certificate",
-        ),
-        (
-            "pass.p12",
-            "pass.key",
-            "wwdr.pem",
-            File::Certificate,
-            "openssl pkcs12",
-        ),
+        ("pass.key", "pass.key", "wwdr.pem", File::Certificate, "no certificate"),
+        ("pass.p12", "pass.key", "wwdr.pem", File::Certificate, "openssl pkcs12"),
         (
             "site.pem",
             "site.key",
@@ -283,35 +233,11 @@ fn files_that_do_not_fit_together_are_refused_with_a_sentence_that_helps() {
             File::Certificate,
             "for tickets.example",
         ),
-        (
-            "pass.pem",
-            "pass.pem",
-            "wwdr.pem",
-            File::Key,
-            "BEGIN PRIVATE KEY",
-        ),
-        (
-            "pass.pem",
-            "pass.p12",
-            "wwdr.pem",
-            File::Key,
-            "openssl pkcs12",
-        ),
-        (
-            "pass.pem",
-            "locked.key",
-            "wwdr.pem",
-            File::Key,
-            "openssl rsa",
-        ),
+        ("pass.pem", "pass.pem", "wwdr.pem", File::Key, "BEGIN PRIVATE KEY"),
+        ("pass.pem", "pass.p12", "wwdr.pem", File::Key, "openssl pkcs12"),
+        ("pass.pem", "locked.key", "wwdr.pem", File::Key, "openssl rsa"),
         ("pass.pem", "ec.key", "wwdr.pem", File::Key, "RSA"),
-        (
-            "pass.pem",
-            "site.key",
-            "wwdr.pem",
-            File::Key,
-            "does not belong",
-        ),
+        ("pass.pem", "site.key", "wwdr.pem", File::Key, "does not belong"),
         (
             "pass.pem",
             "pass.key",

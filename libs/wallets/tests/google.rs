@@ -49,10 +49,7 @@ fn a_link_contains_the_ticket_in_a_signed_token() {
         .and_then(|(_, token)| token.rsplit_once('.'))
         .expect("a token");
     chain.write("message", message.as_bytes());
-    chain.write(
-        "signature",
-        &URL_SAFE_NO_PAD.decode(signature).expect("base64url"),
-    );
+    chain.write("signature", &URL_SAFE_NO_PAD.decode(signature).expect("base64url"));
     chain.run("rsa -in pass.key -pubout -out public.pem");
     chain.run("dgst -sha256 -verify public.pem -signature signature message");
 
@@ -80,9 +77,7 @@ fn a_link_contains_the_ticket_in_a_signed_token() {
     assert_eq!(class["dateTime"]["start"], "2026-12-31T19:30:00+01:00");
     for id in [&class["id"], &object["id"]] {
         let id = id.as_str().expect("a text");
-        let rest = id
-            .strip_prefix("3388000000000000000.")
-            .expect("begins with the issuer");
+        let rest = id.strip_prefix("3388000000000000000.").expect("begins with the issuer");
         assert!(
             rest.chars()
                 .all(|letter| letter.is_ascii_alphanumeric() || "-_".contains(letter)),
@@ -123,22 +118,15 @@ fn a_changed_ticket_has_another_id() {
         change(&mut ticket);
         let [_, claims] = read(&account.link(&ticket, &DESIGN, NOW_S));
         let payload = &claims["payload"];
-        let ids = [
-            &payload["eventTicketClasses"],
-            &payload["eventTicketObjects"],
-        ];
+        let ids = [&payload["eventTicketClasses"], &payload["eventTicketObjects"]];
         ids.map(|list| list[0]["id"].clone())
     };
     let [class, object] = ids(|_| {});
     assert_eq!(ids(|_| {}), [class.clone(), object.clone()]);
     let renewed = ids(|ticket| ticket.code.push('2'));
     assert!(renewed[0] == class && renewed[1] != object, "{renewed:?}");
-    let postponed =
-        ids(|ticket| ticket.event.starts_at = Some("2027-01-02T19:30:00+01:00".to_owned()));
-    assert!(
-        postponed[0] != class && postponed[1] != object,
-        "{postponed:?}"
-    );
+    let postponed = ids(|ticket| ticket.event.starts_at = Some("2027-01-02T19:30:00+01:00".to_owned()));
+    assert!(postponed[0] != class && postponed[1] != object, "{postponed:?}");
 }
 
 #[test]
@@ -155,9 +143,7 @@ fn other_files_are_refused() {
             "unusable key",
         ),
     ] {
-        let error = ServiceAccount::read(file.as_bytes(), "1")
-            .err()
-            .expect(words);
+        let error = ServiceAccount::read(file.as_bytes(), "1").err().expect(words);
         assert!(error.to_string().contains(words), "{error}");
     }
 }

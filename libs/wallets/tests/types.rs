@@ -86,10 +86,7 @@ fn tickets_have_the_published_fields() {
         .to_owned();
     for (number, ticket) in tickets().iter().enumerate() {
         let payload = google(&chain, ticket);
-        let (class, object) = (
-            &payload["eventTicketClasses"][0],
-            &payload["eventTicketObjects"][0],
-        );
+        let (class, object) = (&payload["eventTicketClasses"][0], &payload["eventTicketObjects"][0]);
         source += &format!(
             "export const pass{number}: PassProps = {};\n\
              export const class{number}: google.Schema$EventTicketClass = {class};\n\
@@ -101,13 +98,7 @@ fn tickets_have_the_published_fields() {
         let file = packages.parent().expect("the packages' folder").join(name);
         std::fs::write(&file, source).expect("the build directory can be written");
         let mut compiler = Command::new(packages.join(".bin/tsc"));
-        compiler.args([
-            "--noEmit",
-            "--strict",
-            "--skipLibCheck",
-            "--target",
-            "es2022",
-        ]);
+        compiler.args(["--noEmit", "--strict", "--skipLibCheck", "--target", "es2022"]);
         compiler.args(["--module", "nodenext"]).arg(&file);
         let output = compiler.output().expect("the compiler starts");
         let errors = String::from_utf8_lossy(&output.stdout).into_owned();

@@ -69,14 +69,10 @@ impl Wire<v1::QueueRules> for QueueRules {
             ..Default::default()
         };
         match &self.draw {
-            DrawRules::Secret {
-                secret,
-                public_value,
-            } => (wire.secret, wire.beacon) = (secret.encode(), public_value.encode()),
-            DrawRules::Public {
-                beacon,
-                pseudonym_key,
-            } => {
+            DrawRules::Secret { secret, public_value } => {
+                (wire.secret, wire.beacon) = (secret.encode(), public_value.encode())
+            }
+            DrawRules::Public { beacon, pseudonym_key } => {
                 wire.public_draw = Some(v1::PublicDraw {
                     beacon: beacon.encode(),
                     pseudonym_key: pseudonym_key.encode(),

@@ -29,9 +29,7 @@ messages! {
 /// Encodes the changes of one log entry.
 pub fn encode(changes: &[Change]) -> Bytes {
     let mut out = Vec::with_capacity(changes.len() * CHANGE_BYTES);
-    changes
-        .iter()
-        .for_each(|change| put_change(&mut out, change));
+    changes.iter().for_each(|change| put_change(&mut out, change));
     out.into()
 }
 

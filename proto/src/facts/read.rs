@@ -49,26 +49,11 @@ pub fn read_change(reader: &mut Reader<'_>) -> Option<Change> {
         1..=5 => {
             let (event, value) = (EventId(reader.u128()?), reader.u64()?);
             match number {
-                1 => Change::EventInstalled {
-                    event,
-                    version: value,
-                },
-                2 => Change::RulesChanged {
-                    event,
-                    version: value,
-                },
-                3 => Change::QueueJoined {
-                    event,
-                    joined: value,
-                },
-                4 => Change::QueueDrawn {
-                    event,
-                    people: value,
-                },
-                _ => Change::QueueAdmitted {
-                    event,
-                    cursor: value,
-                },
+                1 => Change::EventInstalled { event, version: value },
+                2 => Change::RulesChanged { event, version: value },
+                3 => Change::QueueJoined { event, joined: value },
+                4 => Change::QueueDrawn { event, people: value },
+                _ => Change::QueueAdmitted { event, cursor: value },
             }
         }
         34 => {

@@ -21,37 +21,18 @@ pub fn put_change(out: &mut Vec<u8>, change: &Change) {
         out.extend_from_slice(&order.buyer.0.to_be_bytes());
     }
     match change {
-        Change::EventInstalled {
-            event,
-            version: value,
-        }
-        | Change::RulesChanged {
-            event,
-            version: value,
-        }
-        | Change::QueueJoined {
-            event,
-            joined: value,
-        }
-        | Change::QueueDrawn {
-            event,
-            people: value,
-        }
-        | Change::QueueAdmitted {
-            event,
-            cursor: value,
-        } => {
+        Change::EventInstalled { event, version: value }
+        | Change::RulesChanged { event, version: value }
+        | Change::QueueJoined { event, joined: value }
+        | Change::QueueDrawn { event, people: value }
+        | Change::QueueAdmitted { event, cursor: value } => {
             out.extend_from_slice(&event.0.to_be_bytes());
             out.extend_from_slice(&value.to_be_bytes());
         }
-        Change::OrderHeld { until, .. }
-        | Change::OrderExtended { until, .. }
-        | Change::BuyerMustAct { until, .. } => {
+        Change::OrderHeld { until, .. } | Change::OrderExtended { until, .. } | Change::BuyerMustAct { until, .. } => {
             out.extend_from_slice(&until.0.to_be_bytes());
         }
-        Change::PaymentStarted {
-            attempt, amount, ..
-        } => {
+        Change::PaymentStarted { attempt, amount, .. } => {
             out.push(*attempt);
             out.extend_from_slice(&amount.0.to_be_bytes());
         }
@@ -69,11 +50,7 @@ pub fn put_change(out: &mut Vec<u8>, change: &Change) {
             let booking: v1::Booking = (**booking).encode();
             out.extend(booking.encode_length_delimited_to_vec());
         }
-        Change::TicketOffered {
-            event,
-            ticket,
-            offer,
-        } => {
+        Change::TicketOffered { event, ticket, offer } => {
             out.extend_from_slice(&event.0.to_be_bytes());
             out.extend_from_slice(&ticket.0.to_be_bytes());
             out.push(offer.is_some().into());
@@ -88,35 +65,14 @@ pub fn put_change(out: &mut Vec<u8>, change: &Change) {
         | Change::OrderCorrected { .. }
         | Change::RefundStarted { .. }
         | Change::OrderRefunded { .. } => {}
-        Change::SeatReturned {
-            seat: moved,
-            ordinal,
-        }
-        | Change::TicketOnSale {
-            seat: moved,
-            ordinal,
-        }
-        | Change::TicketOffSale {
-            seat: moved,
-            ordinal,
-        }
-        | Change::TicketResold {
-            seat: moved,
-            ordinal,
-        } => {
+        Change::SeatReturned { seat: moved, ordinal }
+        | Change::TicketOnSale { seat: moved, ordinal }
+        | Change::TicketOffSale { seat: moved, ordinal }
+        | Change::TicketResold { seat: moved, ordinal } => {
             out.push(*ordinal);
             put_seats(out, moved);
         }
-        Change::TicketScanned {
-            event,
-            ticket,
-            scan,
-        }
-        | Change::ScanPrecluded {
-            event,
-            ticket,
-            scan,
-        } => {
+        Change::TicketScanned { event, ticket, scan } | Change::ScanPrecluded { event, ticket, scan } => {
             out.extend_from_slice(&event.0.to_be_bytes());
             out.extend_from_slice(&ticket.0.to_be_bytes());
             put_scan(out, scan);
@@ -136,18 +92,13 @@ pub fn put_change(out: &mut Vec<u8>, change: &Change) {
             out.extend_from_slice(&ticket.0.to_be_bytes());
             out.extend_from_slice(&revision.to_be_bytes());
             if let Change::TicketPassedOn {
-                holder: Some(holder),
-                ..
+                holder: Some(holder), ..
             } = change
             {
                 out.extend_from_slice(&holder.0.to_be_bytes());
             }
         }
-        Change::TicketImported {
-            event,
-            ticket,
-            is_void,
-        } => {
+        Change::TicketImported { event, ticket, is_void } => {
             out.extend_from_slice(&event.0.to_be_bytes());
             out.extend_from_slice(&ticket.0.to_be_bytes());
             out.push(u8::from(*is_void));

@@ -46,10 +46,7 @@ pub mod unless_default {
         (*value != T::default()).then(|| value.encode())
     }
 
-    pub fn decode<T: Wire<W> + Default, W>(
-        wire: Option<W>,
-        field: &'static str,
-    ) -> Result<T, DecodeError> {
+    pub fn decode<T: Wire<W> + Default, W>(wire: Option<W>, field: &'static str) -> Result<T, DecodeError> {
         wire.map_or_else(|| Ok(T::default()), |wire| T::decode(wire, field))
     }
 }

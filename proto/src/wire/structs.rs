@@ -99,10 +99,7 @@ macro_rules! required {
                 Some($crate::wire::Wire::encode(self))
             }
 
-            fn decode(
-                wire: Option<$crate::v1::$Message>,
-                field: &'static str,
-            ) -> Result<Self, $crate::DecodeError> {
+            fn decode(wire: Option<$crate::v1::$Message>, field: &'static str) -> Result<Self, $crate::DecodeError> {
                 $crate::wire::Wire::decode($crate::error::required(wire, field)?, field)
             }
         }

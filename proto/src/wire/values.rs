@@ -142,9 +142,7 @@ where
     (K, V): Wire<W>,
 {
     fn encode(&self) -> Vec<W> {
-        self.iter()
-            .map(|(key, value)| (*key, *value).encode())
-            .collect()
+        self.iter().map(|(key, value)| (*key, *value).encode()).collect()
     }
 
     fn decode(wire: Vec<W>, field: &'static str) -> Result<Self, DecodeError> {

@@ -29,9 +29,7 @@ pub fn parts_with_exits() -> Vec<Part> {
     let mut parts = super::snapshots::parts_with_scans();
     for part in &mut parts {
         if let Part::Doors(events) = part {
-            events
-                .iter_mut()
-                .for_each(|(_, doors)| doors.exits = [(13, 1)].into());
+            events.iter_mut().for_each(|(_, doors)| doors.exits = [(13, 1)].into());
         }
     }
     parts

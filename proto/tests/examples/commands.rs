@@ -27,10 +27,7 @@ const CARRIED: CarriedMoney = CarriedMoney {
 };
 pub const EVENT: EventId = EventId(0x1112_1314_1516_4718_9910_2122_2324_2526);
 pub const BUYER: BuyerId = BuyerId(0xf1e2_d3c4_b5a6_9788_7966_5544_3322_1100);
-pub const LEG: LegKey = LegKey {
-    order: ORDER,
-    leg: 3,
-};
+pub const LEG: LegKey = LegKey { order: ORDER, leg: 3 };
 
 pub fn seats(numbers: &[u16]) -> SeatList {
     let numbers: Vec<_> = numbers.iter().copied().map(SeatNo).collect();
@@ -237,9 +234,7 @@ pub fn rejections() -> Vec<Rejection> {
         Rejection::BeaconRoundWrong { expected: 306 },
         Rejection::BeaconRoundEarly,
         Rejection::BeaconSignatureWrong,
-        Rejection::UnpaidOrdersMax {
-            until: Timestamp(307),
-        },
+        Rejection::UnpaidOrdersMax { until: Timestamp(307) },
         Rejection::InstrumentSeatsMax { left: 308 },
         Rejection::PriceChanged { price: Money(309) },
         Rejection::RefundNotFailed,
@@ -676,27 +671,19 @@ pub fn outcomes() -> Vec<(&'static str, Outcome)> {
         ("order_closed", Ok(Acceptance::OrderClosed)),
         (
             "order_refused",
-            Ok(Acceptance::OrderRefused(Rejection::NotEnoughSeats {
-                left: 6,
-            })),
+            Ok(Acceptance::OrderRefused(Rejection::NotEnoughSeats { left: 6 })),
         ),
         ("clock_reset", Ok(Acceptance::ClockReset)),
         ("version_set", Ok(Acceptance::VersionSet { version: 3 })),
         ("event_removed", Ok(Acceptance::EventRemoved)),
         ("queue_drawn", Ok(Acceptance::QueueDrawn)),
         ("scans_recorded", Ok(scans_recorded())),
-        (
-            "ticket_renewed",
-            Ok(Acceptance::TicketRenewed { revision: 314 }),
-        ),
+        ("ticket_renewed", Ok(Acceptance::TicketRenewed { revision: 314 })),
         ("doors_max", Err(Rejection::DoorsMax)),
         ("imported_tickets_max", Err(Rejection::ImportedTicketsMax)),
         ("voucher_unknown", Err(Rejection::VoucherUnknown)),
         ("voucher_over", Err(Rejection::VoucherOver)),
-        (
-            "voucher_used_up",
-            Err(Rejection::VoucherUsedUp { left: 307 }),
-        ),
+        ("voucher_used_up", Err(Rejection::VoucherUsedUp { left: 307 })),
         ("voucher_not_for_seats", Err(Rejection::VoucherNotForSeats)),
         ("ticket_used", Err(Rejection::TicketUsed)),
         ("ticket_not_of_holder", Err(Rejection::TicketNotOfHolder)),
@@ -705,16 +692,8 @@ pub fn outcomes() -> Vec<(&'static str, Outcome)> {
         ("offer_ended", Err(Rejection::OfferEnded)),
         ("returns_ended", Err(Rejection::ReturnsEnded)),
         ("ticket_being_bought", Err(Rejection::TicketBeingBought)),
-        (
-            "amount_too_high",
-            Err(Rejection::AmountTooHigh {
-                max: Money(1 << 41),
-            }),
-        ),
-        (
-            "bank_transfer_unavailable",
-            Err(Rejection::BankTransferUnavailable),
-        ),
+        ("amount_too_high", Err(Rejection::AmountTooHigh { max: Money(1 << 41) })),
+        ("bank_transfer_unavailable", Err(Rejection::BankTransferUnavailable)),
         (
             "bank_transfer_seats_max",
             Err(Rejection::BankTransferSeatsMax { left: 3 }),
@@ -727,18 +706,13 @@ pub fn outcomes() -> Vec<(&'static str, Outcome)> {
         ("refunds_max", Err(Rejection::RefundsMax)),
         (
             "area_not_on_sale",
-            Err(Rejection::AreaNotOnSale {
-                section: SectionNo(7),
-            }),
+            Err(Rejection::AreaNotOnSale { section: SectionNo(7) }),
         ),
         ("payment_disputed", Err(Rejection::PaymentDisputed)),
         ("event_sealed", Ok(Acceptance::EventSealed)),
         ("event_unsealed", Ok(Acceptance::EventUnsealed)),
         ("event_dropped", Ok(Acceptance::EventDropped)),
-        (
-            "event_restoring",
-            Ok(Acceptance::EventRestoring { received: 20 }),
-        ),
+        ("event_restoring", Ok(Acceptance::EventRestoring { received: 20 })),
         ("refused_while_sealed", Err(Rejection::EventSealed)),
         ("seal_stale", Err(Rejection::SealStale)),
         ("order_may_be_archived", Err(Rejection::OrderMayBeArchived)),
@@ -771,18 +745,11 @@ pub fn outcomes() -> Vec<(&'static str, Outcome)> {
             }),
         ),
         ("delivery_gap", Err(Rejection::DeliveryGap { expected: 53 })),
-        (
-            "price_changed",
-            Err(Rejection::PriceChanged {
-                price: Money(1 << 40),
-            }),
-        ),
+        ("price_changed", Err(Rejection::PriceChanged { price: Money(1 << 40) })),
         ("refund_not_failed", Err(Rejection::RefundNotFailed)),
         (
             "beacon_round_wrong",
-            Err(Rejection::BeaconRoundWrong {
-                expected: 21_000_004,
-            }),
+            Err(Rejection::BeaconRoundWrong { expected: 21_000_004 }),
         ),
         (
             "leg_refused",
@@ -795,10 +762,7 @@ pub fn outcomes() -> Vec<(&'static str, Outcome)> {
         ("payment_paid", payment(OrderPhase::Paid)),
         ("payment_refunding", payment(OrderPhase::Refunding)),
         ("payment_refunded", payment(OrderPhase::Refunded)),
-        (
-            "payment_closed",
-            payment(OrderPhase::Closed(CloseReason::Declined)),
-        ),
+        ("payment_closed", payment(OrderPhase::Closed(CloseReason::Declined))),
         ("payment_awaiting_buyer", payment(OrderPhase::AwaitingBuyer)),
     ]
 }
@@ -831,9 +795,6 @@ fn set_after_sale(after_sale: AfterSale) -> Command {
     Command::SetRules {
         event: EVENT,
         version: 7,
-        rules: Box::new(EventRules {
-            after_sale,
-            ..rules()
-        }),
+        rules: Box::new(EventRules { after_sale, ..rules() }),
     }
 }

@@ -188,7 +188,5 @@ fn disputes(order: OrderId) -> Vec<(OrderId, Dispute)> {
         reports: 0,
         transfer_clerk: None,
     };
-    [ChargedBack, Won, Bounced]
-        .map(|it| (order, dispute(it)))
-        .to_vec()
+    [ChargedBack, Won, Bounced].map(|it| (order, dispute(it))).to_vec()
 }

@@ -53,9 +53,7 @@ pub fn parts_with_mailboxes() -> Vec<Part> {
 }
 
 pub fn parts_with_pause() -> Vec<Part> {
-    let pause = Pause {
-        since: Timestamp(10),
-    };
+    let pause = Pause { since: Timestamp(10) };
     let mut parts = parts_with_mailboxes();
     for part in &mut parts {
         if let Part::WaitingRoom(room) = part {

@@ -10,9 +10,6 @@ pub fn parts_with_rollbacks() -> Vec<Part> {
     if let Some(Part::Head(head)) = parts.first_mut() {
         (head.version, head.feed_sequence) = (7, base(2) + 5);
     }
-    parts.extend([
-        Part::SkippedSeries(2),
-        Part::LastFacts(vec![31, base(1) + 9]),
-    ]);
+    parts.extend([Part::SkippedSeries(2), Part::LastFacts(vec![31, base(1) + 9])]);
     parts
 }

@@ -10,20 +10,17 @@ use ledger::gate::{Door, EventDoors, ImportedRecord};
 use ledger::invoices::{Correction, Invoice, Issued};
 use ledger::mail::{MailNumber, MailReason, OrderMail};
 use ledger::orders::{
-    ClosedOrder, OpenedAt, OrderState, ProviderTime, RefusedOrder, SavedOrder, SavedOrderLeg,
-    SavedWant, SeatPrice,
+    ClosedOrder, OpenedAt, OrderState, ProviderTime, RefusedOrder, SavedOrder, SavedOrderLeg, SavedWant, SeatPrice,
 };
 use ledger::outcome::LegSeats;
 use ledger::payments::{ActionUrl, BuyerAction};
 use ledger::payments::{Attempt, AttemptState, Paid, RareFields, RefundDetails};
 use ledger::queue::beacon::Beacon;
-use ledger::queue::{
-    Calls, Claim, ClosedRoster, CursorMark, SavedDraw, SavedWaitingRoom, Standing,
-};
+use ledger::queue::{Calls, Claim, ClosedRoster, CursorMark, SavedDraw, SavedWaitingRoom, Standing};
 use ledger::scan::{DoorNo, ImportedTicket, Movement, RecordedScan, ScanId};
 use ledger::seats::{
-    FirstOrders, Leg, LegState, OldCodes, SavedEndedLeg, SavedEventSeats, SeatMask, Stock, Ticket,
-    TicketRecord, TicketState,
+    FirstOrders, Leg, LegState, OldCodes, SavedEndedLeg, SavedEventSeats, SeatMask, Stock, Ticket, TicketRecord,
+    TicketState,
 };
 use ledger::snapshot::*;
 use ledger::vouchers::VoucherUse;
@@ -375,10 +372,7 @@ pub fn parts_with_vouchers() -> Vec<Part> {
             credit: Money::ZERO,
             complimentary: None,
         };
-        orders[0].seat_prices = vec![
-            seat(Money(8_900), Money(1_000)),
-            seat(Money(9_900), Money::ZERO),
-        ];
+        orders[0].seat_prices = vec![seat(Money(8_900), Money(1_000)), seat(Money(9_900), Money::ZERO)];
         orders.push(at_counter);
     }
     parts
@@ -775,10 +769,7 @@ pub fn parts_with_invoices() -> Vec<Part> {
         returned.invoice = Invoice {
             issued: issued(1),
             facts: 0,
-            corrections: vec![
-                correction(2, PlaceMask(0b01)),
-                correction(300, PlaceMask::NONE),
-            ],
+            corrections: vec![correction(2, PlaceMask(0b01)), correction(300, PlaceMask::NONE)],
             ..Invoice::default()
         };
         orders.push(returned);
@@ -809,10 +800,7 @@ fn closed() -> Vec<ClosedOrder> {
 }
 
 fn buyers() -> Vec<(BuyerKey, Buyer)> {
-    let key = |buyer| BuyerKey {
-        event: EVENT,
-        buyer,
-    };
+    let key = |buyer| BuyerKey { event: EVENT, buyer };
     let session = Some(Session {
         index: 0,
         until: Timestamp(NOW + 1_800_000),

@@ -31,10 +31,7 @@ pub fn commands() -> [(&'static str, Command); 3] {
         office: None,
         source: SourceId::of("poster"),
     };
-    let with_orders = sources().map(|it| SourceVisits {
-        has_orders: true,
-        ..it
-    });
+    let with_orders = sources().map(|it| SourceVisits { has_orders: true, ..it });
     let with_orders = Command::CountVisits {
         event: EVENT,
         sources: with_orders.into(),

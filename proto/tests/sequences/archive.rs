@@ -18,16 +18,11 @@ const SHARDS: [ShardId; 2] = [ShardId(1), ShardId(2)];
 const PAUSE: usize = 90;
 
 fn archive(sequence: &mut Sequence) -> Option<()> {
-    if !sequence.has_version(version::ARCHIVE)
-        || sequence.entries().len() < sequence.archived_at + PAUSE
-    {
+    if !sequence.has_version(version::ARCHIVE) || sequence.entries().len() < sequence.archived_at + PAUSE {
         return None;
     }
     sequence.archived_at = sequence.entries().len();
-    let (event, seal) = (
-        sequence.plan_or_phase()?.event,
-        sequence.entries().len() as u64,
-    );
+    let (event, seal) = (sequence.plan_or_phase()?.event, sequence.entries().len() as u64);
     if !sequence.rng.one_in(6) {
         finish(sequence, event);
     }
@@ -52,9 +47,7 @@ fn archive(sequence: &mut Sequence) -> Option<()> {
         return Some(());
     }
     let slices = SHARDS.map(|shard| drop_event(sequence, shard, event, seal));
-    slices
-        .iter()
-        .for_each(|slice| replay_reports(sequence, slice));
+    slices.iter().for_each(|slice| replay_reports(sequence, slice));
     others(sequence, 4);
     for slice in &slices {
         restore(sequence, slice, event, seal);
@@ -78,9 +71,8 @@ pub(super) fn others(sequence: &mut Sequence, most: usize) {
 fn finish(sequence: &mut Sequence, event: EventId) {
     for shard in SHARDS {
         let orders = sequence.shard(shard).orders().into_iter();
-        let held = orders.filter(|order| {
-            order.event == event && matches!(order.phase(), OrderPhase::Opening | OrderPhase::Held)
-        });
+        let held = orders
+            .filter(|order| order.event == event && matches!(order.phase(), OrderPhase::Opening | OrderPhase::Held));
         for (order, buyer) in held.map(|it| (it.id, it.buyer)).collect::<Vec<_>>() {
             let why = CloseReason::Cancelled;
             sequence.attempt(shard, Command::CloseOrder { order, buyer, why });
@@ -101,16 +93,10 @@ fn finish(sequence: &mut Sequence, event: EventId) {
 /// Returns the slice, as it comes back from a file.
 fn drop_event(sequence: &mut Sequence, shard: ShardId, event: EventId, seal: u64) -> Ledger {
     let ledger = sequence.shard(shard);
-    let parts = ledger
-        .event_parts(event)
-        .expect("a sealed event is installed");
+    let parts = ledger.event_parts(event).expect("a sealed event is installed");
     let slice = proto::archive::decode(shard, &proto::archive::encode(parts.clone()));
     let slice = slice.expect("a slice can be decoded");
-    assert_eq!(
-        slice.parts().collect::<Vec<_>>(),
-        parts,
-        "a slice is a snapshot"
-    );
+    assert_eq!(slice.parts().collect::<Vec<_>>(), parts, "a slice is a snapshot");
     assert_eq!(answers(&slice, event), answers(ledger, event));
 
     // Dropping and restoring at once leaves nothing behind and loses nothing.
@@ -123,25 +109,15 @@ fn drop_event(sequence: &mut Sequence, shard: ShardId, event: EventId, seal: u64
     assert_eq!(copy.apply(stamp, &drop), Ok(Acceptance::EventDropped));
     let sizes = |ledger: &Ledger| {
         let sizes = ledger.sizes();
-        [
-            sizes.events,
-            sizes.legs,
-            sizes.tickets,
-            sizes.orders,
-            sizes.buyers,
-        ]
+        [sizes.events, sizes.legs, sizes.tickets, sizes.orders, sizes.buyers]
     };
     let (left, taken) = (sizes(&copy), sizes(&slice));
-    assert_eq!(
-        std::array::from_fn::<_, 5, _>(|at| left[at] + taken[at]),
-        sizes(ledger)
-    );
+    assert_eq!(std::array::from_fn::<_, 5, _>(|at| left[at] + taken[at]), sizes(ledger));
     for order in slice.orders() {
         assert!((1..128).all(|number| copy.attempt(order.id, number).is_none()));
     }
     for command in proto::archive::restore_commands(&slice, event, seal) {
-        copy.apply(stamp, &command)
-            .expect("a slice can be restored");
+        copy.apply(stamp, &command).expect("a slice can be restored");
     }
     assert_eq!(lasting_parts(&copy), lasting_parts(ledger));
 
@@ -171,14 +147,9 @@ fn answers(ledger: &Ledger, event: EventId) -> String {
     let tickets = ledger.tickets().of_event(event).map(|all| all.list());
     let ids = tickets.iter().flatten().map(|listed| listed.ticket.id);
     let codes: Vec<_> = ids.map(|id| ledger.last_old_revision(id)).collect();
-    let uses =
-        [1, 2, 3].map(|voucher| ledger.count(event, ledger::quotas::Counter::Voucher(voucher)));
+    let uses = [1, 2, 3].map(|voucher| ledger.count(event, ledger::quotas::Counter::Voucher(voucher)));
     let refused: Vec<_> = ledger.mails_refused(event).collect();
-    let sums = (
-        ledger.counts(event),
-        ledger.takings(event),
-        ledger.refundable(event),
-    );
+    let sums = (ledger.counts(event), ledger.takings(event), ledger.refundable(event));
     let invoices = ledger.last_invoices(event);
     format!("{bookings:?} {tickets:?} {codes:?} {uses:?} {refused:?} {sums:?} {invoices:?}")
 }
@@ -254,19 +225,13 @@ fn restore(sequence: &mut Sequence, slice: &Ledger, event: EventId, seal: u64) {
     }
     let ledger = sequence.shard(shard);
     let restored = ledger.event_parts(event).expect("the event is back");
-    assert_eq!(
-        restored[1..],
-        parts[1..],
-        "a restore brings back what was dropped"
-    );
+    assert_eq!(restored[1..], parts[1..], "a restore brings back what was dropped");
     assert_eq!(answers(ledger, event), answers(slice, event));
 }
 
 /// An earlier command that a slice answers by itself has the same outcome in the shard, and changes nothing there.
 fn check_rehearsals(sequence: &mut Sequence, shard: ShardId, event: EventId) {
-    let picked: Vec<usize> = (0..20)
-        .map(|_| sequence.rng.below(sequence.entries().len()))
-        .collect();
+    let picked: Vec<usize> = (0..20).map(|_| sequence.rng.below(sequence.entries().len())).collect();
     let ledger = sequence.shard(shard);
     let parts = ledger.event_parts(event).expect("the event is back");
     let slice = Ledger::from_parts(parts.clone()).expect("a slice is a snapshot");

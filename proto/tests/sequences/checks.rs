@@ -23,13 +23,7 @@ impl Replica {
     ///
     /// # Panics
     /// A check fails.
-    pub fn follow(
-        &mut self,
-        ledger: &mut Ledger,
-        stamp: Stamp,
-        command: &Command,
-        outcome: &Outcome,
-    ) {
+    pub fn follow(&mut self, ledger: &mut Ledger, stamp: Stamp, command: &Command, outcome: &Outcome) {
         if let Err(violation) = ledger.check_invariants() {
             panic!("{violation}");
         }
@@ -77,11 +71,7 @@ impl Replica {
         for (event, _) in self.replica.sealed_events() {
             if ledger.archive_mark(event) == self.replica.archive_mark(event) {
                 let slice = |of: &Ledger| of.event_parts(event).map(|mut parts| parts.split_off(1));
-                assert_eq!(
-                    slice(ledger),
-                    slice(&self.replica),
-                    "a sealed slice never changes"
-                );
+                assert_eq!(slice(ledger), slice(&self.replica), "a sealed slice never changes");
             }
         }
     }
@@ -101,9 +91,7 @@ impl Replica {
                 "too many unpaid transfers"
             );
             for voucher in &plan.rules.vouchers {
-                let used = |of: &Ledger| {
-                    of.count(plan.event, ledger::quotas::Counter::Voucher(voucher.number))
-                };
+                let used = |of: &Ledger| of.count(plan.event, ledger::quotas::Counter::Voucher(voucher.number));
                 let allowed = voucher.tickets_max.max(used(&self.replica));
                 assert!(used(ledger) <= allowed, "{voucher:?} is overused");
             }
@@ -129,10 +117,7 @@ impl Replica {
         for before in self.replica.orders().into_iter().filter(|it| it.was_paid()) {
             let after = ledger.order(before.id).expect("a paid order stays");
             let (earlier, postings) = (self.replica.postings(before), ledger.postings(after));
-            assert!(
-                postings.starts_with(&earlier),
-                "{earlier:?} became {postings:?}"
-            );
+            assert!(postings.starts_with(&earlier), "{earlier:?} became {postings:?}");
             let debts = ledger.debts_of(after).into_iter();
             let owed: u64 = debts.map(|debt| debt.amount.0).sum();
             let posted = ledger.money_of(after).owed;

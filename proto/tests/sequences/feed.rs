@@ -14,10 +14,7 @@ pub fn check(before: &Ledger, after: &Ledger, changes: &[Change]) {
     assert_eq!(decoded.as_deref(), Ok(changes), "facts can be decoded");
     if before.version() < version::BOOKINGS {
         let is_known = |change: &Change| change.number() <= 33;
-        assert!(
-            changes.iter().all(is_known),
-            "earlier releases lack {changes:?}"
-        );
+        assert!(changes.iter().all(is_known), "earlier releases lack {changes:?}");
         return;
     }
     check_bookings(before, after, changes);
@@ -60,20 +57,11 @@ fn check_tickets(before: &Ledger, after: &Ledger, changes: &[Change]) {
         let tickets = ledger.tickets();
         let ticket = tickets.get(sold.id)?;
         let is_listed = tickets.ownership(sold.id).resale.is_some();
-        Some((
-            ticket,
-            tickets.revision(sold.id),
-            tickets.scans(&ticket),
-            is_listed,
-        ))
+        Some((ticket, tickets.revision(sold.id), tickets.scans(&ticket), is_listed))
     };
     for ticket in after.tickets().sorted() {
         if !named.contains(&ticket.id) {
-            assert_eq!(
-                state(before, &ticket),
-                state(after, &ticket),
-                "facts: {changes:?}"
-            );
+            assert_eq!(state(before, &ticket), state(after, &ticket), "facts: {changes:?}");
         }
     }
 }
@@ -82,9 +70,7 @@ fn named_tickets(shard: ShardId, change: &Change) -> Vec<TicketId> {
     match change {
         Change::SeatsSold(seats) | Change::SaleRevoked(seats) => {
             let ordinals = 0..seats.seats.count() as u8;
-            ordinals
-                .map(|ordinal| ticket_id(shard, seats.leg, ordinal))
-                .collect()
+            ordinals.map(|ordinal| ticket_id(shard, seats.leg, ordinal)).collect()
         }
         Change::SeatReturned { seat, ordinal }
         | Change::TicketOnSale { seat, ordinal }

@@ -53,11 +53,7 @@ impl Sequence {
     pub fn play(&mut self, commands: usize) {
         let version = self.first_version;
         self.send_to_all(&Command::SetVersion { version });
-        actions::play_all(
-            self,
-            &[archive::ACTIONS, repair::ACTIONS].concat(),
-            commands,
-        );
+        actions::play_all(self, &[archive::ACTIONS, repair::ACTIONS].concat(), commands);
         self.relay_all();
         for plan in &self.plans {
             let differences = ledger::agreement::disagreements(&self.ledgers(), plan.event);

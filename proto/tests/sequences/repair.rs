@@ -34,11 +34,7 @@ fn repair(sequence: &mut Sequence) -> Option<()> {
     {
         return None;
     }
-    let plans: Vec<_> = sequence
-        .shard(shard)
-        .events()
-        .map(|it| it.plan.clone())
-        .collect();
+    let plans: Vec<_> = sequence.shard(shard).events().map(|it| it.plan.clone()).collect();
     copy.begin_generation(sequence.shard(shard).generation() + 1);
     sequence.replace(copy);
     for plan in plans {

@@ -34,11 +34,7 @@ impl Applier {
         }
         let inner = self.replica.lock();
         let (state, feed_end) = (inner.machine.freeze(), inner.machine.feed_end());
-        self.checks.submit(Checkpoint {
-            at,
-            state,
-            feed_end,
-        });
+        self.checks.submit(Checkpoint { at, state, feed_end });
     }
 
     /// Stops the replica, durably, and returns its state.
@@ -100,10 +96,7 @@ impl Applier {
 
     /// Ends a quarantine with another replica's snapshot, or without one with the replica's own. Then applies the entries that
     /// it has passed over. Does nothing if the replica is not quarantined, and leaves it quarantined after an error.
-    pub(crate) async fn reinstate(
-        &mut self,
-        copy: Option<(SnapshotMeta, SnapshotData)>,
-    ) -> io::Result<()> {
+    pub(crate) async fn reinstate(&mut self, copy: Option<(SnapshotMeta, SnapshotData)>) -> io::Result<()> {
         let (Some(record), Some(passed)) = (self.checks.quarantine(), self.passed.clone()) else {
             return Ok(());
         };
@@ -170,8 +163,7 @@ impl Applier {
         let next = self.replica.lock().next_index();
         let entries = self.log.read_encoded(next.., usize::MAX);
         let markers = skip_marker::ranges(&entries);
-        self.marked
-            .extend(markers.iter().map(|range| *range.start()));
+        self.marked.extend(markers.iter().map(|range| *range.start()));
         // The other members have compared these checkpoints long ago.
         self.next_checkpoint = self.next_checkpoint.max(last + 1);
         self.passed = None;

@@ -52,17 +52,14 @@ impl Node {
             };
             let stored = held.metrics().membership_config;
             let members = stored.membership().nodes().map(|(node, _)| *node);
-            let others = members.filter(|node| {
-                *node != context.config.node_id && !context.health.cannot_vote(*node)
-            });
+            let others = members.filter(|node| *node != context.config.node_id && !context.health.cannot_vote(*node));
             let others: Vec<_> = others
                 .filter_map(|node| Some((node, client.link(&held, node)?.address())))
                 .collect();
             let asked = others.into_iter().map(|(node, address)| async move {
                 let read = async {
                     let origin = context.links.origins().own();
-                    let mut peer =
-                        RunningSurvivor::connect(&context.config, origin, node, &address).await?;
+                    let mut peer = RunningSurvivor::connect(&context.config, origin, node, &address).await?;
                     peer.applied_entries(group, from).await
                 };
                 let read = tokio::time::timeout(PEER_TIMEOUT, read).await;

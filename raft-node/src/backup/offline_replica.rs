@@ -22,9 +22,7 @@ pub enum OfflineReplicaError {
     #[error(transparent)]
     UnsupportedEntry(#[from] UnsupportedEntry),
     /// The state machine has panicked. Its state must not be used.
-    #[error(
-        "entry {index} panics ({reason}): use a corrected release, or skip it in the running cluster"
-    )]
+    #[error("entry {index} panics ({reason}): use a corrected release, or skip it in the running cluster")]
     Panicked { index: u64, reason: String },
     /// An entry is missing or repeated.
     #[error("entry {found} follows where entry {expected} should")]
@@ -52,12 +50,7 @@ impl<M: Machine> OfflineReplica<M> {
     }
 
     /// Begins with the content of a snapshot file, after checking all of it.
-    pub fn from_snapshot_file(
-        cluster: u128,
-        group: u32,
-        file: Bytes,
-        machine: M,
-    ) -> Result<Self, OfflineReplicaError> {
+    pub fn from_snapshot_file(cluster: u128, group: u32, file: Bytes, machine: M) -> Result<Self, OfflineReplicaError> {
         let snapshot = read_snapshot(cluster, group, file)?;
         let last = snapshot.meta.last_log_id.map(LogPosition::from);
         Self::from_snapshot_parts(machine, snapshot.snapshot, last)
@@ -83,10 +76,7 @@ impl<M: Machine> OfflineReplica<M> {
         let expected = self.next();
         let LogPosition { term, index } = entry.at;
         if index != expected {
-            return Err(OfflineReplicaError::OutOfOrder {
-                expected,
-                found: index,
-            });
+            return Err(OfflineReplicaError::OutOfOrder { expected, found: index });
         }
         let before = self.last.map_or(0, |last| last.term);
         if term < before {

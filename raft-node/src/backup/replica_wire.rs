@@ -8,20 +8,10 @@ use crate::transport::peer::{self, ReplicaHeader};
 
 pub(crate) fn entry_to_wire(LogEntry { at, payload }: LogEntry) -> Piece {
     let LogPosition { term, index } = at;
-    Piece::Entry(peer::Entry {
-        term,
-        index,
-        payload,
-    })
+    Piece::Entry(peer::Entry { term, index, payload })
 }
 
-pub(crate) fn entry_from_wire(
-    peer::Entry {
-        term,
-        index,
-        payload,
-    }: peer::Entry,
-) -> LogEntry {
+pub(crate) fn entry_from_wire(peer::Entry { term, index, payload }: peer::Entry) -> LogEntry {
     let at = LogPosition { term, index };
     LogEntry { at, payload }
 }
@@ -48,11 +38,7 @@ pub(crate) fn header_of(data: &SurvivingGroup) -> ReplicaHeader {
     }
 }
 
-pub(crate) fn from_wire(
-    header: ReplicaHeader,
-    parts: Vec<Bytes>,
-    entries: Vec<LogEntry>,
-) -> SurvivingGroup {
+pub(crate) fn from_wire(header: ReplicaHeader, parts: Vec<Bytes>, entries: Vec<LogEntry>) -> SurvivingGroup {
     let snapshot = header.snapshot.map(position_from_wire);
     let configs = header.configs.into_iter();
     let members = header.members.into_iter();
@@ -62,12 +48,8 @@ pub(crate) fn from_wire(
         last: entries.last().map(|entry| entry.at).or(snapshot),
         committed: header.committed,
         snapshot,
-        configs: configs
-            .map(|voters| voters.nodes.into_iter().collect())
-            .collect(),
-        members: members
-            .map(|member| (member.node, member.address))
-            .collect(),
+        configs: configs.map(|voters| voters.nodes.into_iter().collect()).collect(),
+        members: members.map(|member| (member.node, member.address)).collect(),
         parts: snapshot.map(|_| parts),
         entries,
         is_outvoted: false,

@@ -77,9 +77,7 @@ pub fn write_restored_directory<'a>(
                 last_membership: StoredMembership::new(Some(id), membership_of(is_lost)),
             };
             let (mut log, snapshots) = storage.group(group);
-            let failed = |source| {
-                StorageError::io("write the restored state of", &format!("group {group}"))(source)
-            };
+            let failed = |source| StorageError::io("write the restored state of", &format!("group {group}"))(source);
             snapshots.save(&meta, parts).await.map_err(failed)?;
             let vote = codec::vote(VoteRecord {
                 term: last.term,
@@ -93,10 +91,7 @@ pub fn write_restored_directory<'a>(
         }
         storage.close().await;
         // Checks the whole directory as a start of the node would.
-        Storage::open(platform, cluster, node, options)
-            .await?
-            .close()
-            .await;
+        Storage::open(platform, cluster, node, options).await?.close().await;
         Ok(())
     })
 }

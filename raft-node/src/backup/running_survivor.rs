@@ -39,11 +39,7 @@ impl RunningSurvivor {
         node: u64,
         address: &str,
     ) -> Result<Self, String> {
-        let channel = timeout(
-            CONNECT_TIMEOUT,
-            sockets::connect(endpoint(address)?, config, node),
-        )
-        .await;
+        let channel = timeout(CONNECT_TIMEOUT, sockets::connect(endpoint(address)?, config, node)).await;
         let channel = channel.map_err(|_| "no answer")?.map_err(|error| {
             if error.refused {
                 "connection refused".to_owned()
@@ -104,11 +100,7 @@ impl RunningSurvivor {
     }
 
     /// The first of the entries that the node has applied from index `applied_from` on, which is not 0.
-    pub(super) async fn applied_entries(
-        &mut self,
-        group: u32,
-        applied_from: u64,
-    ) -> Result<Vec<LogEntry>, String> {
+    pub(super) async fn applied_entries(&mut self, group: u32, applied_from: u64) -> Result<Vec<LogEntry>, String> {
         let request = ReplicaRequest {
             group,
             applied_from,
@@ -122,11 +114,7 @@ impl RunningSurvivor {
     }
 
     async fn open(&mut self, request: ReplicaRequest) -> Result<Streaming<ReplicaPiece>, String> {
-        let opened = timeout(
-            PIECE_TIMEOUT,
-            self.client.read_replica(Request::new(request)),
-        )
-        .await;
+        let opened = timeout(PIECE_TIMEOUT, self.client.read_replica(Request::new(request))).await;
         let opened = opened.map_err(|_| "no answer")?;
         Ok(opened.map_err(|status| explain(&status))?.into_inner())
     }
@@ -136,9 +124,7 @@ async fn next(pieces: &mut Streaming<ReplicaPiece>) -> Result<Option<Piece>, Str
     let piece = timeout(PIECE_TIMEOUT, pieces.message())
         .await
         .map_err(|_| "no answer")?;
-    Ok(piece
-        .map_err(|status| explain(&status))?
-        .and_then(|piece| piece.piece))
+    Ok(piece.map_err(|status| explain(&status))?.and_then(|piece| piece.piece))
 }
 
 fn explain(status: &Status) -> String {

@@ -15,9 +15,7 @@ use super::{LogEntry, LogPosition};
 use crate::platform::{Disk, Platform};
 use crate::replay::ReplayError;
 use crate::skip_marker;
-use crate::storage::{
-    EntryId, LogStore, Origin, QuarantineFiles, SnapshotStore, Storage, StorageOptions,
-};
+use crate::storage::{EntryId, LogStore, Origin, QuarantineFiles, SnapshotStore, Storage, StorageOptions};
 use crate::types::Membership;
 
 /// The data directory of a stopped node.
@@ -96,11 +94,7 @@ impl SurvivingData {
 
 impl SurvivingGroup {
     /// Reads a replica, which may be running.
-    pub(crate) async fn read(
-        group: u32,
-        mut log: LogStore,
-        snapshots: &SnapshotStore,
-    ) -> Result<Self, ReplayError> {
+    pub(crate) async fn read(group: u32, mut log: LogStore, snapshots: &SnapshotStore) -> Result<Self, ReplayError> {
         let unreadable = |source| ReplayError::Log { group, source };
         let mut found = Self::default();
         if let Some(snapshot) = snapshots.load().await? {
@@ -145,16 +139,13 @@ impl SurvivingGroup {
     fn set_membership(&mut self, membership: &Membership) {
         self.configs = membership.get_joint_config().to_vec();
         let nodes = membership.nodes();
-        self.members = nodes
-            .map(|(node, peer)| (*node, peer.addr.clone()))
-            .collect();
+        self.members = nodes.map(|(node, peer)| (*node, peer.addr.clone())).collect();
     }
 
     /// Whether `survivors` contain a majority of every set of voters, so that no committed entry can be
     /// missing.
     pub fn has_majority(&self, survivors: &BTreeSet<u64>) -> bool {
-        let quorum =
-            |voters: &BTreeSet<u64>| 2 * voters.intersection(survivors).count() > voters.len();
+        let quorum = |voters: &BTreeSet<u64>| 2 * voters.intersection(survivors).count() > voters.len();
         !self.configs.is_empty() && self.configs.iter().all(quorum)
     }
 }

@@ -69,19 +69,14 @@ impl Files {
         for kind in BlobKind::ALL {
             let names = files.scan(kind).await?;
             for name in names.iter().filter(|name| name.ends_with(TEMPORARY)) {
-                files
-                    .delete(&format!("{}/{name}", kind.directory()))
-                    .await?;
+                files.delete(&format!("{}/{name}", kind.directory())).await?;
             }
         }
         Ok(Arc::new(files))
     }
 
     /// Runs work beside the runtime's workers. Once begun, it finishes even if the returned future is dropped.
-    pub(super) async fn run<T, Work>(
-        self: &Arc<Self>,
-        work: impl FnOnce(Arc<Self>) -> Work,
-    ) -> Result<T, BlobError>
+    pub(super) async fn run<T, Work>(self: &Arc<Self>, work: impl FnOnce(Arc<Self>) -> Work) -> Result<T, BlobError>
     where
         T: Send + 'static,
         Work: Future<Output = io::Result<T>> + Send + 'static,
@@ -110,11 +105,7 @@ impl Files {
             let reserve = capacity.reserve(self.keep_free_bytes);
             capacity.free < bytes.saturating_add(reserve.saturating_mul(reserves))
         });
-        if is_full {
-            Err(BlobError::DiskFull)
-        } else {
-            Ok(())
-        }
+        if is_full { Err(BlobError::DiskFull) } else { Ok(()) }
     }
 
     fn disk(&self) -> &dyn Disk {
@@ -142,9 +133,7 @@ impl Files {
         let names = self.disk().list(kind.directory()).await?;
         let keys = |suffix: &str| -> BTreeSet<BlobKey> {
             let stems = names.iter().filter_map(|name| name.strip_suffix(suffix));
-            stems
-                .filter_map(|stem| BlobKey::parse(kind, stem))
-                .collect()
+            stems.filter_map(|stem| BlobKey::parse(kind, stem)).collect()
         };
         let (mut added, damaged) = (keys(""), keys(DAMAGED));
         let mut gone = self.index().list();
@@ -194,11 +183,7 @@ impl Files {
     }
 
     /// After an error the temporary file is deleted.
-    pub(super) async fn append(
-        &self,
-        mut unfinished: Unfinished,
-        bytes: Bytes,
-    ) -> io::Result<Unfinished> {
+    pub(super) async fn append(&self, mut unfinished: Unfinished, bytes: Bytes) -> io::Result<Unfinished> {
         let (offset, count) = (unfinished.written, bytes.len() as u64);
         unfinished.hash.update(&bytes);
         unfinished.written += count;
@@ -234,9 +219,7 @@ impl Files {
     async fn publish(&self, unfinished: &Unfinished, key: BlobKey) -> io::Result<()> {
         unfinished.file.sync().await?;
         let _names = self.names.lock().await;
-        self.disk()
-            .rename(&unfinished.path, &key.to_string())
-            .await?;
+        self.disk().rename(&unfinished.path, &key.to_string()).await?;
         self.disk().sync_dir(key.kind.directory()).await?;
         self.index().insert(key, unfinished.written);
         let was_damaged = self.index().damaged.remove(&key);
@@ -248,11 +231,7 @@ impl Files {
     }
 
     /// A part of a blob and the blob's size, not verified. `None` if there is no readable copy.
-    pub(super) async fn read_range(
-        &self,
-        key: BlobKey,
-        range: Range<u64>,
-    ) -> io::Result<Option<(Bytes, u64)>> {
+    pub(super) async fn read_range(&self, key: BlobKey, range: Range<u64>) -> io::Result<Option<(Bytes, u64)>> {
         self.inspect(key, |file| async move {
             let size = file.len().await?;
             let count = range.end.min(size).saturating_sub(range.start);
@@ -284,8 +263,7 @@ impl Files {
                 }
                 hash.update(&chunk);
                 offset += chunk.len() as u64;
-                self.progress
-                    .fetch_add(chunk.len() as u64, Ordering::Relaxed);
+                self.progress.fetch_add(chunk.len() as u64, Ordering::Relaxed);
             }
         })
         .await

@@ -54,14 +54,7 @@ impl Index {
         }
         self.generation += 1;
         let generation = self.generation;
-        self.blobs.insert(
-            key,
-            StoredBlob {
-                key,
-                bytes,
-                generation,
-            },
-        );
+        self.blobs.insert(key, StoredBlob { key, bytes, generation });
         let usage = self.usage.entry(key.kind).or_default();
         usage.files += 1;
         usage.bytes += bytes;
@@ -70,9 +63,7 @@ impl Index {
     /// Gives a blob a new generation. Returns whether it is present.
     pub(super) fn renew(&mut self, key: BlobKey) -> bool {
         let known = self.get(key);
-        known
-            .inspect(|known| self.insert(key, known.bytes))
-            .is_some()
+        known.inspect(|known| self.insert(key, known.bytes)).is_some()
     }
 
     pub(super) fn set_size(&mut self, key: BlobKey, bytes: u64) {

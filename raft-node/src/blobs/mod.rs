@@ -178,12 +178,7 @@ impl Blobs {
     /// Stores a blob on this node and on as many others as `copies` requires. After an error some nodes may have it.
     ///
     /// With [`Copies::Three`] nothing is written while too few nodes answer. [`BlobError::TooFewCopies`] then counts those that do.
-    pub async fn store(
-        &self,
-        kind: BlobKind,
-        content: Bytes,
-        copies: Copies,
-    ) -> Result<BlobKey, BlobError> {
+    pub async fn store(&self, kind: BlobKind, content: Bytes, copies: Copies) -> Result<BlobKey, BlobError> {
         if copies == Copies::Three {
             self.require_nodes(copies).await?;
         }
@@ -207,11 +202,7 @@ impl Blobs {
 
     /// A whole blob, verified. A missing or damaged copy is replaced from a peer first.
     pub async fn read(&self, key: BlobKey) -> Result<Bytes, BlobError> {
-        let read = || {
-            self.0
-                .files
-                .run(move |files| async move { files.read(key).await })
-        };
+        let read = || self.0.files.run(move |files| async move { files.read(key).await });
         if let Some(content) = read().await? {
             return Ok(content);
         }
@@ -245,20 +236,14 @@ impl Blobs {
     }
 
     /// `None` after the node has stopped.
-    fn start_check(
-        &self,
-        key: BlobKey,
-    ) -> Option<watch::Receiver<Option<Result<Checked, BlobError>>>> {
+    fn start_check(&self, key: BlobKey) -> Option<watch::Receiver<Option<Result<Checked, BlobError>>>> {
         let mut checks = self.checks();
         let running = checks.as_mut()?.entry(key).or_insert_with(|| {
             let (blobs, (sender, result)) = (self.clone(), watch::channel(None));
             let _task = Task::spawn(async move {
                 let checked = blobs.verify_or_download(key).await;
                 // Removed first, so that a caller who has seen the result starts a new check.
-                let _ended = blobs
-                    .checks()
-                    .as_mut()
-                    .and_then(|checks| checks.remove(&key));
+                let _ended = blobs.checks().as_mut().and_then(|checks| checks.remove(&key));
                 sender.publish(Some(checked));
             });
             RunningCheck { result, _task }
@@ -267,10 +252,7 @@ impl Blobs {
     }
 
     async fn verify_or_download(&self, key: BlobKey) -> Result<Checked, BlobError> {
-        let verified = self
-            .0
-            .files
-            .run(move |files| async move { files.verify(key).await });
+        let verified = self.0.files.run(move |files| async move { files.verify(key).await });
         match verified.await? {
             Some(bytes) => Ok(Checked::Intact { bytes }),
             None => Ok(Checked::Repaired {
@@ -288,10 +270,7 @@ impl Blobs {
 
     /// Notices files that were added to or deleted from the directories by hand, and measures the sizes that are not known yet.
     pub async fn rescan(&self) -> Result<(), BlobError> {
-        self.0
-            .files
-            .run(|files| async move { files.rescan().await })
-            .await
+        self.0.files.run(|files| async move { files.rescan().await }).await
     }
 
     /// Removes a blob from this node, unless it was stored again since [`Self::list`] returned it. Returns whether it did.

@@ -9,11 +9,7 @@ use crate::storage::error::attempt;
 use crate::storage::file::{read_whole, replace_atomically};
 
 /// Writes a blob durably.
-pub async fn write(
-    disk: &dyn Disk,
-    kind: BlobKind,
-    content: Bytes,
-) -> Result<BlobKey, StorageError> {
+pub async fn write(disk: &dyn Disk, kind: BlobKind, content: Bytes) -> Result<BlobKey, StorageError> {
     let key = BlobKey::of(kind, &content);
     replace_atomically(disk, kind.directory(), &key.to_string(), vec![content]).await?;
     Ok(key)

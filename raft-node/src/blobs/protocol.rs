@@ -55,10 +55,7 @@ impl Request {
             }
             (2, rest) => {
                 let (offset, key) = rest.split_first_chunk()?;
-                Some(Self::Read(
-                    BlobKey::decode(key)?,
-                    u64::from_be_bytes(*offset),
-                ))
+                Some(Self::Read(BlobKey::decode(key)?, u64::from_be_bytes(*offset)))
             }
             (3, key) => BlobKey::decode(key).map(Self::Copy),
             _ => None,
@@ -86,8 +83,7 @@ impl Blobs {
             Request::Holds(keys) => Ok(keys.iter().map(|key| u8::from(self.has(*key))).collect()),
             Request::Read(key, offset) => {
                 let range = offset..offset.saturating_add(PIECE_BYTES);
-                let read =
-                    files.run(move |files| async move { files.read_range(key, range).await });
+                let read = files.run(move |files| async move { files.read_range(key, range).await });
                 let (piece, size) = read.await?.ok_or(BlobError::Unavailable)?;
                 Ok([&size.to_be_bytes()[..], &piece[..]].concat().into())
             }

@@ -55,14 +55,8 @@ impl Blobs {
         }
     }
 
-    async fn ask(
-        &self,
-        link: &Link,
-        request: &Request,
-        timeout: Duration,
-    ) -> Result<Bytes, CallError> {
-        link.call(self.0.group.id, Kind::Blob, request.encode(), timeout)
-            .await
+    async fn ask(&self, link: &Link, request: &Request, timeout: Duration) -> Result<Bytes, CallError> {
+        link.call(self.0.group.id, Kind::Blob, request.encode(), timeout).await
     }
 
     /// For each key, whether a member of the cluster has the blob. `None` if that node does not answer.
@@ -135,8 +129,7 @@ impl Blobs {
 
     /// Returns whether the peer has confirmed an intact, durable copy.
     async fn copy_to(&self, node: u64, link: Arc<Link>, key: BlobKey) -> bool {
-        let (mut progress, mut progressed, mut heard) =
-            (Bytes::new(), Instant::now(), Instant::now());
+        let (mut progress, mut progressed, mut heard) = (Bytes::new(), Instant::now(), Instant::now());
         let mut refusals = 0;
         let reason = loop {
             match self.ask(&link, &Request::Copy(key), ANSWER_TIMEOUT).await {
@@ -165,16 +158,12 @@ impl Blobs {
             BlobKind::Archive => &self.0.archive_transfers,
             BlobKind::Document => &self.0.document_transfers,
         };
-        let _transfer = transfers
-            .acquire()
-            .await
-            .expect("the semaphore is never closed");
+        let _transfer = transfers.acquire().await.expect("the semaphore is never closed");
         let mut answers = FuturesUnordered::new();
         for (node, link) in self.members().peers {
             answers.push(async move {
                 let held = self.ask_holds(&link, &[key]).await;
-                held.is_some_and(|held| held == [true])
-                    .then_some((node, link))
+                held.is_some_and(|held| held == [true]).then_some((node, link))
             });
         }
         while let Some(holder) = answers.next().await {
@@ -188,12 +177,7 @@ impl Blobs {
     }
 
     /// `None` if the peer fails; errors are those of this node.
-    async fn download_from(
-        &self,
-        node: u64,
-        link: &Link,
-        key: BlobKey,
-    ) -> Result<Option<u64>, BlobError> {
+    async fn download_from(&self, node: u64, link: &Link, key: BlobKey) -> Result<Option<u64>, BlobError> {
         let files = &self.0.files;
         let Some((size, mut piece)) = self.ask_piece(link, key, 0).await else {
             return Ok(None);
@@ -203,8 +187,7 @@ impl Blobs {
             .run(move |files| async move { files.create(key.kind).await })
             .await?;
         loop {
-            let append =
-                files.run(move |files| async move { files.append(unfinished, piece).await });
+            let append = files.run(move |files| async move { files.append(unfinished, piece).await });
             unfinished = append.await?;
             if unfinished.written >= size {
                 break;

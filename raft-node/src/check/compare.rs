@@ -29,9 +29,7 @@ pub(super) async fn run(client: &Client, group: &Group) {
     loop {
         let now = state.eventually(|it| it.copied_at > it.compared_at).await;
         let checkpoint = checks.waiting().take();
-        let mut index = checkpoint
-            .as_ref()
-            .map_or(now.copied_at, |it| it.at.index());
+        let mut index = checkpoint.as_ref().map_or(now.copied_at, |it| it.at.index());
         let mut hidden = None;
         if let Some(checkpoint) = checkpoint
             && let Some(record) = compare(client, group, checkpoint).await
@@ -46,11 +44,7 @@ pub(super) async fn run(client: &Client, group: &Group) {
 }
 
 /// Returns the reason for a quarantine, if there is one.
-async fn compare(
-    client: &Client,
-    group: &Group,
-    checkpoint: Checkpoint,
-) -> Option<QuarantineRecord> {
+async fn compare(client: &Client, group: &Group, checkpoint: Checkpoint) -> Option<QuarantineRecord> {
     let (checks, feed_end, began) = (&group.checks, checkpoint.feed_end, client.now());
     let own = hash(group, checkpoint).await?;
     let (index, took) = (own.index, client.now() - began);

@@ -54,11 +54,7 @@ pub(super) async fn resolve(client: &Client, group: &Group, hidden: Option<Hidde
         .hand_over(client, group, &ask_members(client, group).await)
         .await;
     let (snapshots, log) = (group.snapshots.clone(), group.log.clone());
-    if let Err(error) = checks
-        .files
-        .keep_evidence(index, hidden, snapshots, log)
-        .await
-    {
+    if let Err(error) = checks.files.keep_evidence(index, hidden, snapshots, log).await {
         tracing::error!(group = group.id, %error, "the evidence of the difference is incomplete");
     }
     checks.change(|state| state.evidence_at = Some(index));
@@ -86,11 +82,7 @@ impl Resolver {
             Remedy::Resume => match resume(group).await {
                 Ok(()) => group.checks.files.remove_evidence(record.checkpoint).await,
                 Err(refused) => {
-                    tracing::error!(
-                        group = group.id,
-                        reason = refused.text,
-                        "this replica cannot resume"
-                    );
+                    tracing::error!(group = group.id, reason = refused.text, "this replica cannot resume");
                     sleep(RETRY_INTERVAL).await;
                 }
             },
@@ -100,8 +92,7 @@ impl Resolver {
                     // An error means that consensus has stopped; the group's supervisor reports it.
                     let _ = raft.with_state_machine(|it| Box::pin(it.outvote())).await;
                 }
-                self.request_copy(client, group, &record, &answers, &sources)
-                    .await;
+                self.request_copy(client, group, &record, &answers, &sources).await;
             }
             Remedy::Wait if answers.is_majority(answers.serving_voters().len()) => {
                 self.request_checkpoint(client, group).await;
@@ -176,8 +167,7 @@ impl Resolver {
 async fn resume(group: &Group) -> Result<(), Refused> {
     let raft = &group.raft;
     let resumed = raft.with_state_machine(|applier| Box::pin(applier.reinstate(None)));
-    let failed =
-        |error: &dyn std::fmt::Display| Refused::new(Reason::Rejected).with_text(error.to_string());
+    let failed = |error: &dyn std::fmt::Display| Refused::new(Reason::Rejected).with_text(error.to_string());
     let resumed = resumed.await.map_err(|fatal| failed(&fatal))?;
     resumed.map_err(|error| failed(&error))
 }
@@ -191,10 +181,7 @@ pub(super) async fn trust(group: &Group) -> Result<(), Refused> {
     // Set first, so that the choice also holds if the request ends while the state is restored. It counts once the replica serves.
     let last = group.metrics().last_log_index.unwrap_or(0);
     group.checks.change(|state| state.trusted_through = last);
-    tracing::warn!(
-        group = group.id,
-        "an operator has chosen this replica's state"
-    );
+    tracing::warn!(group = group.id, "an operator has chosen this replica's state");
     let resumed = resume(group).await;
     resumed.inspect_err(|_| group.checks.change(|state| state.trusted_through = 0))
 }

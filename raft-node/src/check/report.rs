@@ -55,11 +55,7 @@ impl Client {
     ///
     /// # Errors
     /// The group has no leader that appends a checkpoint.
-    pub fn check(
-        &self,
-        group: u32,
-        deadline: Duration,
-    ) -> BoxFuture<'_, Result<CheckReport, AdminError>> {
+    pub fn check(&self, group: u32, deadline: Duration) -> BoxFuture<'_, Result<CheckReport, AdminError>> {
         Box::pin(async move {
             let group = &*self.context.group(group).ok_or(AdminError::Stopped)?;
             let until = self.now() + deadline;
@@ -99,22 +95,14 @@ impl Client {
     /// # Errors
     /// [`AdminError::Refused`] if no replica waits for a decision, or this one is known to be wrong. After
     /// [`AdminError::OutcomeUnknown`] the replica may still be restoring its state.
-    pub fn trust_replica(
-        &self,
-        group: u32,
-        node: u64,
-        deadline: Duration,
-    ) -> BoxFuture<'_, Result<(), AdminError>> {
+    pub fn trust_replica(&self, group: u32, node: u64, deadline: Duration) -> BoxFuture<'_, Result<(), AdminError>> {
         Box::pin(async move {
             let group = &*self.context.group(group).ok_or(AdminError::Stopped)?;
             let answers = ask_members(self, group).await;
             let undecided = answers.replies().filter(|(_, it)| !it.is_outvoted);
             let index = undecided.filter_map(|(_, it)| it.quarantined_at).max();
             let refuse = |reason: &str| {
-                let text = format!(
-                    "node {node} cannot be trusted in group {}: {reason}",
-                    group.id
-                );
+                let text = format!("node {node} cannot be trusted in group {}: {reason}", group.id);
                 Err(AdminError::Refused(text))
             };
             if index.is_none_or(|index| answers.is_overruled(index)) {

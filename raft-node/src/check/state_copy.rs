@@ -45,20 +45,13 @@ async fn send_to(client: &Client, group: &Group, to: u64) -> Result<(), String> 
     rewritten.map_err(|error| error.to_string())?;
     let meta = group.snapshots.newest().ok_or("there is no snapshot")?;
     let (epoch, store) = (client.context.links.epoch(), &group.snapshots);
-    let to = snapshot::Destination {
-        node: to,
-        link: &link,
-    };
+    let to = snapshot::Destination { node: to, link: &link };
     let sent = snapshot::send(&group.config, epoch, group.id, to, None, store, &meta);
     sent.await.map(drop)
 }
 
 /// Ends the quarantine with a state that was received.
-pub(crate) async fn install(
-    group: &Group,
-    meta: SnapshotMeta,
-    data: SnapshotData,
-) -> Result<(), String> {
+pub(crate) async fn install(group: &Group, meta: SnapshotMeta, data: SnapshotData) -> Result<(), String> {
     let (mut metrics, index) = (group.raft.data_metrics(), index_of(&meta.last_log_id));
     let reached = metrics.until(|now| index_of(&now.last_applied) >= index);
     let reached = timeout(LOG_TIMEOUT, reached).await;

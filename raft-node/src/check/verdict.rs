@@ -62,9 +62,7 @@ impl Answers {
 
     /// The digests of the voters that count.
     fn votes(&self) -> impl Iterator<Item = &StateDigest> {
-        let voters = self
-            .replies()
-            .filter(|(node, _)| self.voters.contains(node));
+        let voters = self.replies().filter(|(node, _)| self.voters.contains(node));
         let digests = voters.flat_map(|(_, reply)| &reply.digests);
         digests.filter(|digest| !digest.is_void)
     }
@@ -72,8 +70,7 @@ impl Answers {
     /// The digests that a majority of the voters has, at any checkpoint.
     fn agreed(&self) -> impl Iterator<Item = &StateDigest> {
         let count = |digest| self.votes().filter(|other| *other == digest).count();
-        self.votes()
-            .filter(move |digest| self.is_majority(count(*digest)))
+        self.votes().filter(move |digest| self.is_majority(count(*digest)))
     }
 
     /// Whether an operator has chosen a member's state since this checkpoint.

@@ -29,11 +29,7 @@ const INNER_PATIENCE: Duration = Duration::from_secs(3_600);
 pub(crate) async fn serve(feed: &Feed, request: Bytes) -> Result<Bytes, Refused> {
     let end = <[u8; 8]>::try_from(&request[..]).map_err(|_| Refused::new(Reason::Foreign))?;
     let end = u64::from_be_bytes(end);
-    let is_in_gap = || {
-        feed.gaps()
-            .iter()
-            .any(|gap| gap.start < end && end <= gap.end)
-    };
+    let is_in_gap = || feed.gaps().iter().any(|gap| gap.start < end && end <= gap.end);
     let entries = match feed.read_before(end, ANSWER_BYTES).await {
         Ok(entries) if !entries.is_empty() => entries,
         Err(FeedError::Gone { .. }) => Vec::new(),
@@ -41,11 +37,7 @@ pub(crate) async fn serve(feed: &Feed, request: Bytes) -> Result<Bytes, Refused>
         // It may have them later.
         _ => return Err(Refused::new(Reason::Stopped)),
     };
-    Ok(segment::encode(
-        feed.0.files.cluster,
-        feed.0.group,
-        &entries,
-    ))
+    Ok(segment::encode(feed.0.files.cluster, feed.0.group, &entries))
 }
 
 /// Fills gaps until the task is dropped.
@@ -86,8 +78,7 @@ impl Search {
     /// Fetches one segment of each gap. Returns whether there was any.
     async fn step(&mut self, client: &Client, group: &Group) -> bool {
         let (gaps, now) = (group.feed.gaps(), client.now());
-        self.failing
-            .retain(|end, _| gaps.iter().any(|gap| gap.end == *end));
+        self.failing.retain(|end, _| gaps.iter().any(|gap| gap.end == *end));
         let retries_lost = self.retry_lost_at <= now;
         if retries_lost {
             self.retry_lost_at = now + LOST_INTERVAL;
@@ -135,13 +126,7 @@ impl Search {
         })
     }
 
-    fn is_hopeless(
-        &mut self,
-        gap: &Range<u64>,
-        lacking: usize,
-        members: usize,
-        now: Duration,
-    ) -> bool {
+    fn is_hopeless(&mut self, gap: &Range<u64>, lacking: usize, members: usize, now: Duration) -> bool {
         let since = *self.failing.entry(gap.end).or_insert(now);
         let patience = match gap.start {
             1 => OLDEST_PATIENCE,
@@ -165,12 +150,7 @@ fn give_up(feed: &Feed, gap: &Range<u64>) {
     }
 }
 
-async fn ask_members(
-    client: &Client,
-    group: &Group,
-    gap: &Range<u64>,
-    first: Option<u64>,
-) -> Found {
+async fn ask_members(client: &Client, group: &Group, gap: &Range<u64>, first: Option<u64>) -> Found {
     let mut members: Vec<u64> = {
         let metrics = group.metrics();
         let members = metrics.membership_config.membership().nodes();
@@ -194,12 +174,7 @@ async fn ask_members(
 }
 
 /// Up to a segment of the entries at the end of a gap. Empty if the member lacks them; `None` if it does not tell.
-async fn collect(
-    client: &Client,
-    group: &Group,
-    node: u64,
-    gap: &Range<u64>,
-) -> Option<Vec<Facts>> {
+async fn collect(client: &Client, group: &Group, node: u64, gap: &Range<u64>) -> Option<Vec<Facts>> {
     let segment_bytes = group.feed.0.files.options.segment_bytes;
     let (mut newest_first, mut bytes, mut end) = (Vec::new(), 0, gap.end);
     while end > gap.start && bytes < segment_bytes {
@@ -226,10 +201,7 @@ async fn collect(
 async fn ask(client: &Client, group: &Group, node: u64, end: u64) -> Option<Vec<Facts>> {
     let link = client.link(group, node)?;
     let request = Bytes::copy_from_slice(&end.to_be_bytes());
-    match link
-        .call(group.id, Kind::Feed, request, ANSWER_TIMEOUT)
-        .await
-    {
+    match link.call(group.id, Kind::Feed, request, ANSWER_TIMEOUT).await {
         Ok(answer) => segment::decode(client.context.config.cluster_id, group.id, answer),
         Err(error) => {
             tracing::debug!(group = group.id, node, %error, "facts of the feed were not fetched");

@@ -67,12 +67,7 @@ impl Files {
     }
 
     /// Writes a segment durably. On a full disk it waits for space.
-    pub(super) async fn store(
-        &self,
-        group: u32,
-        name: SegmentName,
-        entries: Arc<[Facts]>,
-    ) -> io::Result<()> {
+    pub(super) async fn store(&self, group: u32, name: SegmentName, entries: Arc<[Facts]>) -> io::Result<()> {
         let (disk, path) = (&*self.platform.disk, name.path(group));
         let bytes = segment::encode(self.cluster, group, &entries);
         let write = || async {
@@ -133,8 +128,7 @@ impl Files {
         };
         let path = first_path(group);
         let write = || async {
-            let written =
-                replace_atomically(disk, DIRECTORY, &path, vec![encode_first(first).into()]).await;
+            let written = replace_atomically(disk, DIRECTORY, &path, vec![encode_first(first).into()]).await;
             written.map_err(StorageError::into_io)
         };
         self.disk_space.retry_while_full(write).await
@@ -159,11 +153,7 @@ impl Files {
 
     /// # Errors
     /// `InvalidData` if the file is damaged, `NotFound` if it is missing.
-    pub(super) async fn load(
-        self: &Arc<Self>,
-        group: u32,
-        name: SegmentName,
-    ) -> io::Result<Arc<[Facts]>> {
+    pub(super) async fn load(self: &Arc<Self>, group: u32, name: SegmentName) -> io::Result<Arc<[Facts]>> {
         if let Some(entries) = self.cached((group, name)) {
             return Ok(entries);
         }
@@ -230,9 +220,7 @@ pub(crate) async fn write_beginning(
     let record = vec![encode_first(first).into()];
     replace_atomically(disk, DIRECTORY, &first_path(group), record).await?;
     let runs = entries.chunk_by(|before, next| before.end() == next.first);
-    let segments: Vec<&[Facts]> = runs
-        .flat_map(|run| run.chunks(RESTORED_SEGMENT_ENTRIES))
-        .collect();
+    let segments: Vec<&[Facts]> = runs.flat_map(|run| run.chunks(RESTORED_SEGMENT_ENTRIES)).collect();
     for entries in segments {
         let name = SegmentName::of(entries).expect("the entries are consecutive");
         let bytes = vec![segment::encode(cluster, group, entries)];

@@ -103,10 +103,7 @@ impl Index {
     }
 
     pub(super) fn unwritten_bytes(&self) -> usize {
-        let names = self
-            .unwritten
-            .keys()
-            .filter_map(|first| self.segments.get(first));
+        let names = self.unwritten.keys().filter_map(|first| self.segments.get(first));
         names.map(|name| name.bytes as usize).sum()
     }
 
@@ -170,8 +167,7 @@ impl Index {
 
     pub(super) fn add(&mut self, name: SegmentName, unwritten: Option<Arc<[Facts]>>) {
         self.segments.insert(name.first, name);
-        self.unwritten
-            .extend(unwritten.map(|entries| (name.first, entries)));
+        self.unwritten.extend(unwritten.map(|entries| (name.first, entries)));
         if self.end <= name.end {
             (self.end, self.newest_ms) = (name.end, name.newest_ms);
         }

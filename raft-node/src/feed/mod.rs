@@ -180,11 +180,7 @@ impl Feed {
     }
 
     /// Selects from the entries of the segment or tail that contains fact `number`.
-    async fn select(
-        &self,
-        number: u64,
-        select: impl FnOnce(&[Facts]) -> Vec<Facts>,
-    ) -> Result<Vec<Facts>, FeedError> {
+    async fn select(&self, number: u64, select: impl FnOnce(&[Facts]) -> Vec<Facts>) -> Result<Vec<Facts>, FeedError> {
         let name = match self.index().locate(number)? {
             Location::Memory(entries) => return Ok(select(entries)),
             Location::File(name) => name,
@@ -281,10 +277,7 @@ impl Feed {
     /// Returns when all sealed segments are durable. On a full disk it waits for space.
     pub(crate) async fn write(&self) -> io::Result<()> {
         let feed = self.clone();
-        self.0
-            .files
-            .run(async move { feed.write_now().await })
-            .await
+        self.0.files.run(async move { feed.write_now().await }).await
     }
 
     fn write_in_background(&self) {

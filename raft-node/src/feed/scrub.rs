@@ -29,13 +29,11 @@ impl Feed {
     pub(crate) fn presence(&self, path: &str) -> Option<Presence> {
         let (name, index) = (self.segment_at(path)?, self.index());
         let mut gaps = index.gaps().into_iter();
-        Some(
-            match gaps.find(|gap| gap.start < name.end && name.first < gap.end) {
-                None => Presence::Present,
-                Some(gap) if index.is_lost(&gap) => Presence::Lost,
-                Some(_) => Presence::Missing,
-            },
-        )
+        Some(match gaps.find(|gap| gap.start < name.end && name.first < gap.end) {
+            None => Presence::Present,
+            Some(gap) if index.is_lost(&gap) => Presence::Lost,
+            Some(_) => Presence::Missing,
+        })
     }
 
     /// Reads a segment from the disk. Returns its size; 0 if it is no longer part of the feed.

@@ -32,8 +32,7 @@ impl SegmentName {
     /// `None` if there are no entries, or if they are not consecutive.
     pub(super) fn of(entries: &[Facts]) -> Option<Self> {
         let (first, last) = (entries.first()?.first, entries.last()?);
-        let follows =
-            |next, facts: &Facts| (facts.first == next && facts.count > 0).then(|| facts.end());
+        let follows = |next, facts: &Facts| (facts.first == next && facts.count > 0).then(|| facts.end());
         Some(Self {
             first,
             end: entries.iter().try_fold(first, follows)?,
@@ -71,9 +70,7 @@ impl SegmentName {
 }
 
 fn encoded_bytes(entries: &[Facts]) -> usize {
-    let sizes = entries
-        .iter()
-        .map(|facts| ENTRY_HEADER_BYTES + facts.bytes.len());
+    let sizes = entries.iter().map(|facts| ENTRY_HEADER_BYTES + facts.bytes.len());
     HEADER_BYTES + sizes.sum::<usize>() + TRAILER_BYTES
 }
 

@@ -131,10 +131,7 @@ async fn old_segments_expire_by_age_and_by_size() {
         assert_eq!(read_all(&feed, first).await, Ok(entries(oldest..9)));
         assert_eq!(files(root.path()).len() as u64, (9 - oldest) / 2);
         if oldest > 1 {
-            assert_eq!(
-                feed.read(first - 1, 1).await,
-                Err(FeedError::Gone { first })
-            );
+            assert_eq!(feed.read(first - 1, 1).await, Err(FeedError::Gone { first }));
         }
     }
 }
@@ -171,10 +168,7 @@ fn the_format_of_a_segment_is_fixed_and_every_change_of_it_is_noticed() {
     let numbers = [(77, 16), (3, 4), (7, 8), (2, 4), (4, 8), (5, 8), (2, 4)];
     let numbers = numbers.map(|(value, width)| number(value, width)).concat();
     let body = [b"USHFEED1", &numbers[..], b"ab"].concat();
-    assert_eq!(
-        bytes,
-        [&body[..], &crc32fast::hash(&body).to_be_bytes()].concat()
-    );
+    assert_eq!(bytes, [&body[..], &crc32fast::hash(&body).to_be_bytes()].concat());
     assert_eq!(segment::decode(77, GROUP, bytes.clone()), Some(vec![facts]));
     assert_eq!(segment::decode(78, GROUP, bytes.clone()), None);
     assert_eq!(segment::decode(77, GROUP + 1, bytes.clone()), None);

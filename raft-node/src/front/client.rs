@@ -77,10 +77,7 @@ impl FrontClient {
     pub fn set_directory(&self, directory: Directory) {
         let nodes: Vec<u64> = directory.addresses.keys().copied().collect();
         for (node, address) in &directory.addresses {
-            self.0
-                .links
-                .get_or_dial(*node, address)
-                .add_address(address);
+            self.0.links.get_or_dial(*node, address).add_address(address);
         }
         self.0.groups.set_directory(directory);
         self.0.links.retain(|node| nodes.contains(&node));
@@ -115,12 +112,7 @@ impl FrontClient {
     ///
     /// # Errors
     /// [`ProposeError::NoLeader`] also for a command that fronts may not propose.
-    pub async fn propose(
-        &self,
-        group: u32,
-        command: Bytes,
-        deadline: Duration,
-    ) -> Result<Committed, ProposeError> {
+    pub async fn propose(&self, group: u32, command: Bytes, deadline: Duration) -> Result<Committed, ProposeError> {
         let until = self.0.clock.monotonic() + deadline;
         let never_leads = |_| None::<Ready<Answer>>;
         let proposed = self.0.groups.propose(group, command, until, never_leads);
@@ -128,31 +120,18 @@ impl FrontClient {
     }
 
     /// Asks the application on `node`: see [`super::FrontService::query`].
-    pub async fn query(
-        &self,
-        node: u64,
-        query: Bytes,
-        deadline: Duration,
-    ) -> Result<Bytes, FrontError> {
+    pub async fn query(&self, node: u64, query: Bytes, deadline: Duration) -> Result<Bytes, FrontError> {
         let link = self.0.groups.link(node).ok_or_else(|| unknown(node))?;
         let answer = link.call(0, Kind::Query, query, deadline).await;
         answer.map_err(|error| match error {
-            CallError::Refused(refused) if refused.text == ANOTHER_CLUSTER => {
-                FrontError::AnotherCluster { node }
-            }
-            CallError::Refused(refused) => {
-                FrontError::Failed(format!("node {node}: {}", refused.text))
-            }
+            CallError::Refused(refused) if refused.text == ANOTHER_CLUSTER => FrontError::AnotherCluster { node },
+            CallError::Refused(refused) => FrontError::Failed(format!("node {node}: {}", refused.text)),
             error => FrontError::Failed(error.to_string()),
         })
     }
 
     /// Opens a stream to the application on `node`: see [`super::FrontService::open_stream`].
-    pub fn open_stream(
-        &self,
-        node: u64,
-        outbound: Pieces,
-    ) -> BoxFuture<'_, Result<Pieces, FrontError>> {
+    pub fn open_stream(&self, node: u64, outbound: Pieces) -> BoxFuture<'_, Result<Pieces, FrontError>> {
         Box::pin(self.open(node, outbound))
     }
 
@@ -169,14 +148,11 @@ impl FrontClient {
             },
             None => piece,
         });
-        match client
-            .stream(tonic::Request::new(Outbound(pieces.boxed())))
-            .await
-        {
+        match client.stream(tonic::Request::new(Outbound(pieces.boxed()))).await {
             Ok(inbound) => Ok(unpack(inbound.into_inner())),
-            Err(status) if status.metadata().contains_key(REFUSED) => Err(FrontError::Failed(
-                format!("node {node}: {}", status.message()),
-            )),
+            Err(status) if status.metadata().contains_key(REFUSED) => {
+                Err(FrontError::Failed(format!("node {node}: {}", status.message())))
+            }
             Err(status) => {
                 self.channels().remove(&node);
                 Err(FrontError::Failed(format!("node {node}: {status}")))
@@ -252,9 +228,7 @@ pub(crate) fn pack(pieces: Pieces) -> BoxStream<'static, StreamPiece> {
 }
 
 /// The reverse of [`pack`].
-pub(crate) fn unpack(
-    pieces: impl Stream<Item = Result<StreamPiece, Status>> + Send + 'static,
-) -> Pieces {
+pub(crate) fn unpack(pieces: impl Stream<Item = Result<StreamPiece, Status>> + Send + 'static) -> Pieces {
     let unpacked = stream::unfold(Some(pieces.boxed()), |pieces| async move {
         let mut pieces = pieces?;
         match pieces.next().await {

@@ -74,8 +74,7 @@ impl Readings {
             let is_unconfirmed = clock.standing != Standing::Confirmed;
             (is_unconfirmed, is_behind_log, clock.at_ms)
         });
-        let is_own_as_good =
-            |best: &Reading| is_possible(&own) && best.agrees_with(own, self.tolerance_ms);
+        let is_own_as_good = |best: &Reading| is_possible(&own) && best.agrees_with(own, self.tolerance_ms);
         best.filter(|best| !is_own_as_good(best))
             .map_or(self.own_ms, |best| best.at_ms)
     }

@@ -50,8 +50,13 @@ impl fmt::Display for MemberLink {
         match &self.problem {
             None => f.write_str("is connected"),
             Some(LinkProblem::Down(reason)) => write!(f, "cannot be reached ({reason})"),
-            Some(LinkProblem::Outbound(reason)) => write!(f, "answers other nodes, but not this one ({reason}): check the network between the two"),
-            Some(LinkProblem::Inbound) => f.write_str("cannot reach this node: check this node's peer address and the firewall of its port"),
+            Some(LinkProblem::Outbound(reason)) => write!(
+                f,
+                "answers other nodes, but not this one ({reason}): check the network between the two"
+            ),
+            Some(LinkProblem::Inbound) => {
+                f.write_str("cannot reach this node: check this node's peer address and the firewall of its port")
+            }
         }
     }
 }
@@ -73,9 +78,7 @@ type Observed<'a> = (u64, String, LinkState, Option<&'a HealthReport>);
 
 impl Connectivity {
     fn next(&self, own: u64, voters: BTreeSet<u64>, observed: &[Observed<'_>]) -> Self {
-        let answering = observed
-            .iter()
-            .filter(|(_, _, link, _)| *link == LinkState::Up);
+        let answering = observed.iter().filter(|(_, _, link, _)| *link == LinkState::Up);
         let reports = answering.filter_map(|(.., report)| *report);
         let running: BTreeSet<&u64> = reports.flat_map(|report| &report.reaches).collect();
         let mut next = Self {
@@ -84,18 +87,13 @@ impl Connectivity {
         };
         for (node, address, link, report) in observed.iter().cloned() {
             let problem = match link {
-                LinkState::Down(reason) if running.contains(&node) => {
-                    Some(LinkProblem::Outbound(reason))
-                }
+                LinkState::Down(reason) if running.contains(&node) => Some(LinkProblem::Outbound(reason)),
                 LinkState::Down(reason) => Some(LinkProblem::Down(reason)),
                 _ => report
                     .is_some_and(|it| it.misses.contains(&own))
                     .then_some(LinkProblem::Inbound),
             };
-            let before = self
-                .members
-                .get(&node)
-                .map_or(RETURNING_ROUNDS, |it| it.grace);
+            let before = self.members.get(&node).map_or(RETURNING_ROUNDS, |it| it.grace);
             let grace = match problem {
                 None => before.saturating_sub(1).max(CONFIRMING_ROUNDS),
                 Some(LinkProblem::Down(_)) => RETURNING_ROUNDS,
@@ -157,20 +155,13 @@ impl Health {
             let peers = self.peers();
             let observed = links.iter().map(|(node, link)| {
                 let peer = peers.get(node).filter(|peer| peer.is_recent(now));
-                (
-                    *node,
-                    link.address(),
-                    link.state(),
-                    peer.map(|peer| &peer.report),
-                )
+                (*node, link.address(), link.state(), peer.map(|peer| &peer.report))
             });
             before.next(self.config.node_id, voters, &observed.collect::<Vec<_>>())
         };
         next.log_changes(&before);
         *self.connectivity.lock().expect(POISONED) = Arc::new(next);
-        let links = links
-            .iter()
-            .map(|(node, link)| (*node, Arc::downgrade(link)));
+        let links = links.iter().map(|(node, link)| (*node, Arc::downgrade(link)));
         *self.links.lock().expect(POISONED) = links.collect();
     }
 
@@ -186,10 +177,7 @@ impl Health {
     /// Whether a member is down, or runs with an empty data directory.
     pub(crate) fn cannot_vote(&self, node: u64) -> bool {
         let connectivity = self.connectivity();
-        let problem = connectivity
-            .members
-            .get(&node)
-            .and_then(|it| it.problem.as_ref());
+        let problem = connectivity.members.get(&node).and_then(|it| it.problem.as_ref());
         matches!(problem, Some(LinkProblem::Down(_))) || self.is_empty(node)
     }
 
@@ -228,9 +216,7 @@ mod tests {
     /// Node 1 of three, after some exchanges in which the requests of these links get no answers.
     fn after(before: &Connectivity, rounds: u32, down: &[(u64, u64)]) -> Connectivity {
         let reports = [2, 3].map(|node| {
-            let (misses, reaches) = [1, 5 - node]
-                .into_iter()
-                .partition(|to| down.contains(&(node, *to)));
+            let (misses, reaches) = [1, 5 - node].into_iter().partition(|to| down.contains(&(node, *to)));
             HealthReport {
                 node,
                 misses,
@@ -246,9 +232,7 @@ mod tests {
             };
             (report.node, String::new(), link, Some(report))
         });
-        (0..rounds).fold(before.clone(), |it, _| {
-            it.next(1, [1, 2, 3].into(), &observed)
-        })
+        (0..rounds).fold(before.clone(), |it, _| it.next(1, [1, 2, 3].into(), &observed))
     }
 
     #[test]
@@ -262,25 +246,16 @@ mod tests {
             ("no answers", [(1, 2), (1, 3)], 0, true),
         ] {
             let found = after(&sound, CONFIRMING_ROUNDS, &down);
-            assert_eq!(
-                (found.broken.len(), found.is_cut_off),
-                (broken, is_cut_off),
-                "{what}"
-            );
+            assert_eq!((found.broken.len(), found.is_cut_off), (broken, is_cut_off), "{what}");
         }
         let dead = after(&sound, 1, &[(1, 2), (3, 2)]);
-        assert!(
-            after(&dead, RETURNING_ROUNDS - 1, &[(1, 2)])
-                .broken
-                .is_empty()
-        );
+        assert!(after(&dead, RETURNING_ROUNDS - 1, &[(1, 2)]).broken.is_empty());
         assert_eq!(after(&dead, RETURNING_ROUNDS, &[(1, 2)]).broken, [2].into());
     }
 
     #[test]
     fn a_restarted_node_blames_no_firewall_while_its_peers_connect() {
-        let is_logged =
-            |rounds| after(&Connectivity::default(), rounds, &[(2, 1)]).members[&2].is_logged;
+        let is_logged = |rounds| after(&Connectivity::default(), rounds, &[(2, 1)]).members[&2].is_logged;
         assert!(!is_logged(RETURNING_ROUNDS - 1) && is_logged(RETURNING_ROUNDS));
     }
 }

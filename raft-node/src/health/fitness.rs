@@ -82,10 +82,7 @@ impl Problems {
             (report.room > 0, Unfit::DiskFull(space_level(report))),
             (report.unreachable_services & IDLE != 0, Unfit::Idle),
             (lacks(Service::Payments), Unfit::NoPayments),
-            (
-                report.broken_links > 0,
-                Unfit::BrokenLinks(report.broken_links),
-            ),
+            (report.broken_links > 0, Unfit::BrokenLinks(report.broken_links)),
             (report.clock_is_far, Unfit::ClockWrong),
             (lacks(Service::Mail), Unfit::NoMail),
         ];
@@ -136,19 +133,14 @@ impl Health {
     pub(crate) fn problems_of(&self, node: u64) -> Option<Problems> {
         let answers = self.answers(node);
         let peers = self.peers();
-        let peer = peers
-            .get(&node)
-            .filter(|peer| answers && peer.is_recent(self.now()))?;
+        let peer = peers.get(&node).filter(|peer| answers && peer.is_recent(self.now()))?;
         Some(Problems::of(&peer.report))
     }
 
     /// Whether a voter of the first group is better off than this node, and has no problem that is at least as bad as `problem`.
     pub fn has_better_peer(&self, problem: Unfit) -> bool {
         let connectivity = self.connectivity();
-        let mut peers = connectivity
-            .voters
-            .iter()
-            .filter_map(|node| self.problems_of(*node));
+        let mut peers = connectivity.voters.iter().filter_map(|node| self.problems_of(*node));
         // A node with a wrong clock does not serve buyers.
         peers.any(|peer| {
             peer.0
@@ -166,8 +158,7 @@ impl Health {
             self.unreachable_services
                 .fetch_and(!(service as u32), Ordering::Relaxed);
         } else {
-            self.unreachable_services
-                .fetch_or(service as u32, Ordering::Relaxed);
+            self.unreachable_services.fetch_or(service as u32, Ordering::Relaxed);
         };
     }
 

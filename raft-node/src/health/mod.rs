@@ -81,11 +81,7 @@ fn millis(time: Duration) -> u64 {
 /// `at_ms - from_ms`, saturating.
 pub(crate) fn difference_ms(at_ms: u64, from_ms: u64) -> i64 {
     let distance = i64::try_from(at_ms.abs_diff(from_ms)).unwrap_or(i64::MAX);
-    if at_ms >= from_ms {
-        distance
-    } else {
-        -distance
-    }
+    if at_ms >= from_ms { distance } else { -distance }
 }
 
 /// The health of this node, and what is known of its peers'.
@@ -111,11 +107,7 @@ pub struct Health {
 }
 
 impl Health {
-    pub(crate) fn new(
-        config: Arc<NodeConfig>,
-        clock: Arc<dyn Clock>,
-        disk_space: Arc<DiskSpace>,
-    ) -> Arc<Self> {
+    pub(crate) fn new(config: Arc<NodeConfig>, clock: Arc<dyn Clock>, disk_space: Arc<DiskSpace>) -> Arc<Self> {
         Arc::new(Self {
             config,
             clock,
@@ -213,8 +205,7 @@ impl Health {
 
     /// Whether this node lacks disk space for new demand, or a peer has last reported that.
     pub(crate) fn is_any_disk_full(&self) -> bool {
-        self.disk_space.level() > SpaceLevel::Ample
-            || self.peers().values().any(|it| it.level > SpaceLevel::Ample)
+        self.disk_space.level() > SpaceLevel::Ample || self.peers().values().any(|it| it.level > SpaceLevel::Ample)
     }
 
     /// Whether all of `nodes` have disk space for new demand. A peer without a recent report counts as having

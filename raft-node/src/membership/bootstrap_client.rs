@@ -104,9 +104,7 @@ impl Client {
                 }
                 Err(_) => None,
             };
-            let known = answer.and_then(|reply| {
-                Some(GroupDescription::from_wire(reply.description?, reply.index))
-            });
+            let known = answer.and_then(|reply| Some(GroupDescription::from_wire(reply.description?, reply.index)));
             let known = known.unwrap_or_default();
             let found = known.leader.and_then(|leader| {
                 let replica = known.replicas.get(&leader)?;

@@ -78,16 +78,8 @@ pub(super) fn describe(group: &Group, any_replica: bool) -> Result<peer::Descrip
                 address: known.addr.clone(),
                 at_once: false,
             }),
-            matched: if is_me {
-                last
-            } else {
-                index.map_or(0, |id| id.index())
-            },
-            heard_ms_plus_one: if is_me {
-                1
-            } else {
-                ago_ms.map_or(0, |ms| ms + 1)
-            },
+            matched: if is_me { last } else { index.map_or(0, |id| id.index()) },
+            heard_ms_plus_one: if is_me { 1 } else { ago_ms.map_or(0, |ms| ms + 1) },
         }
     });
     let configs = membership.get_joint_config().iter().map(|voters| {

@@ -77,12 +77,7 @@ impl Client {
     ///
     /// # Errors
     /// See [`Client::add_learner`].
-    pub async fn remove_learner(
-        &self,
-        group: u32,
-        node: u64,
-        deadline: Duration,
-    ) -> Result<u64, AdminError> {
+    pub async fn remove_learner(&self, group: u32, node: u64, deadline: Duration) -> Result<u64, AdminError> {
         let call = Call::RemoveLearner(node);
         Ok(self.administer(group, call, deadline).await?.index)
     }
@@ -92,12 +87,7 @@ impl Client {
     ///
     /// # Errors
     /// See [`Client::add_learner`].
-    pub async fn change_voters(
-        &self,
-        group: u32,
-        change: VoterChange,
-        deadline: Duration,
-    ) -> Result<u64, AdminError> {
+    pub async fn change_voters(&self, group: u32, change: VoterChange, deadline: Duration) -> Result<u64, AdminError> {
         let call = Call::ChangeVoters(peer::VoterSet {
             nodes: change.voters.into_iter().collect(),
             retain: change.retain,
@@ -111,12 +101,7 @@ impl Client {
     ///
     /// # Errors
     /// [`AdminError::Refused`] when the target does not vote, or is unfit to lead.
-    pub async fn transfer_leadership(
-        &self,
-        group: u32,
-        to: u64,
-        deadline: Duration,
-    ) -> Result<(), AdminError> {
+    pub async fn transfer_leadership(&self, group: u32, to: u64, deadline: Duration) -> Result<(), AdminError> {
         let call = Call::MoveLeader(to);
         self.administer(group, call, deadline).await.map(|_| ())
     }
@@ -138,10 +123,9 @@ impl Client {
         let objection = match replica.halted() {
             None => Some("this node's replica has not halted".to_owned()),
             Some(halt) if halt.quarantine.is_some() => Some(halt.reason),
-            Some(halt) if halt.index != index => Some(format!(
-                "this node's replica has halted at entry {}",
-                halt.index
-            )),
+            Some(halt) if halt.index != index => {
+                Some(format!("this node's replica has halted at entry {}", halt.index))
+            }
             Some(halt) => {
                 let survey = Survey::take(self, replica, &halt).await;
                 if options.accept_loss {
@@ -153,9 +137,7 @@ impl Client {
         };
         if let Some(objection) = objection {
             let last = replica.metrics().last_log_index.unwrap_or(0);
-            let text = format!(
-                "entry {index} of group {group} (of {last}) cannot be skipped: {objection}"
-            );
+            let text = format!("entry {index} of group {group} (of {last}) cannot be skipped: {objection}");
             return Err(AdminError::Refused(text));
         }
         if options.dry_run {
@@ -169,12 +151,7 @@ impl Client {
     ///
     /// # Errors
     /// As [`Client::read_index`] and [`Client::wait_applied`].
-    pub async fn is_member(
-        &self,
-        group: u32,
-        node: u64,
-        deadline: Duration,
-    ) -> Result<bool, ReadError> {
+    pub async fn is_member(&self, group: u32, node: u64, deadline: Duration) -> Result<bool, ReadError> {
         let index = self.read_index(group, deadline).await?;
         self.wait_applied(group, index, deadline).await?;
         let group = self.context.group(group).ok_or(ReadError::Stopped)?;
@@ -188,11 +165,7 @@ impl Client {
     }
 
     /// Describes a group in the view of its leader.
-    pub async fn describe(
-        &self,
-        group: u32,
-        deadline: Duration,
-    ) -> Result<GroupDescription, AdminError> {
+    pub async fn describe(&self, group: u32, deadline: Duration) -> Result<GroupDescription, AdminError> {
         let call = Call::Describe(peer::Describe { any_node: false });
         described(self.administer(group, call, deadline).await?)
     }
@@ -270,9 +243,7 @@ impl Client {
         time: Duration,
     ) -> Result<Bytes, CallError> {
         if node == self.context.config.node_id {
-            return match tokio::time::timeout(time, serve(group, &self.context.health, payload))
-                .await
-            {
+            return match tokio::time::timeout(time, serve(group, &self.context.health, payload)).await {
                 Ok(served) => served.map_err(CallError::Refused),
                 Err(_) => Err(CallError::TimedOut(node)),
             };

@@ -15,19 +15,14 @@ use crate::transport::peer::{self, admin_request::Call};
 use crate::transport::wire::{self, Reason, Refused};
 use crate::types::{Peer, TypeConfig};
 
-pub(crate) async fn serve(
-    group: &Group,
-    health: &Health,
-    payload: Bytes,
-) -> Result<Bytes, Refused> {
+pub(crate) async fn serve(group: &Group, health: &Health, payload: Bytes) -> Result<Bytes, Refused> {
     let request = peer::AdminRequest::decode(payload).map_err(wire::DecodeError::from)?;
     let call = request.call.ok_or(wire::DecodeError::Missing("call"))?;
     let raft = &group.raft;
     let done = match call {
         Call::AddLearner(member) => {
             let wait = !member.at_once;
-            raft.add_learner(member.node, Peer::new(member.address), wait)
-                .await
+            raft.add_learner(member.node, Peer::new(member.address), wait).await
         }
         Call::RemoveLearner(node) => {
             let removal = ChangeMembers::RemoveNodes(BTreeSet::from([node]));
@@ -39,8 +34,7 @@ pub(crate) async fn serve(
                 0 => None,
                 expected => Some(require_membership(group, expected)?),
             };
-            raft.change_membership_if(voters, change.retain, precondition)
-                .await
+            raft.change_membership_if(voters, change.retain, precondition).await
         }
         Call::MoveLeader(to) => return transfer_leadership(group, health, to).await,
         Call::Check(request) => return Box::pin(crate::check::serve(group, request)).await,
@@ -109,8 +103,7 @@ async fn transfer_leadership(group: &Group, health: &Health, to: u64) -> Result<
     }))
 }
 
-type WriteError =
-    openraft::error::RaftError<TypeConfig, openraft::error::ClientWriteError<TypeConfig>>;
+type WriteError = openraft::error::RaftError<TypeConfig, openraft::error::ClientWriteError<TypeConfig>>;
 
 fn refused(error: WriteError) -> Refused {
     use openraft::error::{ClientWriteError, RaftError};
@@ -118,9 +111,7 @@ fn refused(error: WriteError) -> Refused {
         RaftError::APIError(ClientWriteError::ForwardToLeader(to)) => {
             Refused::new(Reason::NotLeader).with_leader(to.leader_id)
         }
-        RaftError::APIError(ClientWriteError::LogEntryDiscarded(_)) => {
-            Refused::new(Reason::OutcomeUnknown)
-        }
+        RaftError::APIError(ClientWriteError::LogEntryDiscarded(_)) => Refused::new(Reason::OutcomeUnknown),
         RaftError::APIError(error) => Refused::new(Reason::Rejected).with_text(error),
         RaftError::Fatal(fatal) => Refused::new(Reason::Stopped).with_text(fatal),
     }

@@ -25,10 +25,7 @@ pub(super) async fn write_marker(group: &Group, index: u64) -> Result<u64, Refus
     let term = metrics.vote.leader_id.term;
     // Read before the halt is checked: the log is not purged while the replica is halted.
     let written = skip_marker::ranges(&group.log.read_encoded(index.., usize::MAX));
-    if group
-        .halted()
-        .is_none_or(|halt| halt.panicked_at() != Some(index))
-    {
+    if group.halted().is_none_or(|halt| halt.panicked_at() != Some(index)) {
         let text = format!("the leader has not halted at entry {index}");
         return Err(Refused::new(Reason::Rejected).with_text(text));
     }

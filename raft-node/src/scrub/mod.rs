@@ -134,11 +134,7 @@ impl Scrubber {
             kinds: sources.keys().map(first).collect(),
             is_requested: false,
         });
-        let shared = Arc::new(Shared {
-            options,
-            clock,
-            state,
-        });
+        let shared = Arc::new(Shared { options, clock, state });
         let runner = Runner::new(node.context.clone(), shared.clone());
         Self {
             shared,

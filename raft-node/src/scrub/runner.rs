@@ -198,10 +198,7 @@ impl Runner {
         }
         let platform = &self.context.platform;
         let disk = platform.disk.clone();
-        let stored = on_io_thread(
-            platform,
-            async move { progress::store(&*disk, kinds).await },
-        );
+        let stored = on_io_thread(platform, async move { progress::store(&*disk, kinds).await });
         if let Err(error) = stored.await {
             tracing::warn!(%error, "cannot store the progress of the scrub");
         }

@@ -16,9 +16,7 @@ use crate::log_limit;
 use crate::node::Node;
 use crate::platform::Platform;
 use crate::storage::read_back::{damage, is_damage};
-use crate::storage::{
-    ADMISSION_MARKER, IDENTITY_PATH, IdentityFile, LogFiles, ORIGIN_FILE, StorageError,
-};
+use crate::storage::{ADMISSION_MARKER, IDENTITY_PATH, IdentityFile, LogFiles, ORIGIN_FILE, StorageError};
 
 /// How long the scrubber waits for peers to send the facts of a damaged segment. They are still fetched afterwards.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(15);
@@ -135,9 +133,7 @@ impl Metadata {
         }
         let feed = feeds(context).find(|feed| feed.first_path() == name);
         match feed {
-            Some(feed) => {
-                repair_if_damaged(name, feed.verify_first().await, feed.rewrite_first()).await
-            }
+            Some(feed) => repair_if_damaged(name, feed.verify_first().await, feed.rewrite_first()).await,
             None => Checked::default(),
         }
     }
@@ -194,9 +190,7 @@ impl FeedSegments {
 
 impl Source for FeedSegments {
     fn list(&self) -> BoxFuture<'_, io::Result<Vec<String>>> {
-        let names = feeds(&self.0)
-            .flat_map(|feed| feed.segment_paths())
-            .collect();
+        let names = feeds(&self.0).flat_map(|feed| feed.segment_paths()).collect();
         Box::pin(std::future::ready(Ok(names)))
     }
 
@@ -232,10 +226,7 @@ impl Source for BlobFiles {
 
     fn check<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Checked> {
         let Self(blobs, kind) = self;
-        let key = name
-            .rsplit('/')
-            .next()
-            .and_then(|id| BlobKey::parse(*kind, id));
+        let key = name.rsplit('/').next().and_then(|id| BlobKey::parse(*kind, id));
         let was_stored = key.is_some_and(|key| blobs.has(key) || blobs.damaged().contains(&key));
         // Any other blob was removed because it is not needed.
         let key = key.filter(|key| was_stored || blobs.is_referenced(*key));

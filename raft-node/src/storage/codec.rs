@@ -12,8 +12,7 @@ use prost::Message;
 use super::wal::record::{EntryId, Vote as VoteRecord};
 use crate::machine::Stamp;
 use crate::types::{
-    Batch, CommittedLeaderId, LeaderId, LogId, Membership, Payload, Peer, SnapshotMeta,
-    StoredMembership, Vote,
+    Batch, CommittedLeaderId, LeaderId, LogId, Membership, Payload, Peer, SnapshotMeta, StoredMembership, Vote,
 };
 
 const VERSION: u8 = 1;
@@ -113,9 +112,7 @@ pub(crate) fn encode_payload(payload: &Payload) -> Bytes {
     let kind = match payload {
         EntryPayload::Blank => PayloadKind::Blank(BlankRecord {}),
         EntryPayload::Normal(batch) => return batch.encoded.clone(),
-        EntryPayload::Membership(membership) => {
-            PayloadKind::Membership(membership_record(membership))
-        }
+        EntryPayload::Membership(membership) => PayloadKind::Membership(membership_record(membership)),
     };
     versioned(&PayloadRecord { kind: Some(kind) })
 }
@@ -124,18 +121,14 @@ pub(crate) fn encode_payload(payload: &Payload) -> Bytes {
 pub(crate) fn decode_payload(bytes: Bytes) -> Result<Payload, CodecError> {
     let record: PayloadRecord = unversioned(bytes.clone())?;
     Ok(
-        match record.kind.ok_or(CodecError::BadField {
-            field: "payload.kind",
-        })? {
+        match record.kind.ok_or(CodecError::BadField { field: "payload.kind" })? {
             PayloadKind::Blank(_) => EntryPayload::Blank,
             PayloadKind::Batch(batch) => {
                 let draw = batch
                     .draw
                     .as_ref()
                     .try_into()
-                    .map_err(|_| CodecError::BadField {
-                        field: "batch.draw",
-                    })?;
+                    .map_err(|_| CodecError::BadField { field: "batch.draw" })?;
                 EntryPayload::Normal(Batch {
                     stamp: Stamp {
                         at_ms: batch.at_ms,
@@ -165,10 +158,7 @@ pub(crate) fn decode_snapshot_meta(bytes: Bytes) -> Result<SnapshotMeta, CodecEr
     })?;
     Ok(SnapshotMeta {
         last_log_id: record.last.map(log_id),
-        last_membership: StoredMembership::new(
-            record.membership_at.map(log_id),
-            membership(members)?,
-        ),
+        last_membership: StoredMembership::new(record.membership_at.map(log_id), membership(members)?),
     })
 }
 
@@ -235,17 +225,13 @@ fn membership(record: MembershipRecord) -> Result<Membership, CodecError> {
         .into_iter()
         .map(|node| (node.id, Peer { addr: node.addr }))
         .collect();
-    Membership::new(configs, nodes).map_err(|_| CodecError::BadField {
-        field: "membership",
-    })
+    Membership::new(configs, nodes).map_err(|_| CodecError::BadField { field: "membership" })
 }
 
 fn versioned(message: &impl Message) -> Bytes {
     let mut out = BytesMut::with_capacity(1 + message.encoded_len());
     out.put_u8(VERSION);
-    message
-        .encode(&mut out)
-        .expect("a `BytesMut` grows as needed");
+    message.encode(&mut out).expect("a `BytesMut` grows as needed");
     out.freeze()
 }
 
@@ -270,13 +256,8 @@ mod tests {
             draw: [9; 32],
         };
         let batch = Batch::new(stamp, vec![Bytes::from_static(b"hold"), Bytes::new()]);
-        let peers = BTreeMap::from([
-            (1, Peer::new("a:1")),
-            (2, Peer::new("b:2")),
-            (3, Peer::new("c:3")),
-        ]);
-        let joint =
-            Membership::new(vec![BTreeSet::from([1, 2]), BTreeSet::from([2])], peers).unwrap();
+        let peers = BTreeMap::from([(1, Peer::new("a:1")), (2, Peer::new("b:2")), (3, Peer::new("c:3"))]);
+        let joint = Membership::new(vec![BTreeSet::from([1, 2]), BTreeSet::from([2])], peers).unwrap();
         for payload in [
             EntryPayload::Blank,
             EntryPayload::Normal(batch),
@@ -298,14 +279,8 @@ mod tests {
             last_log_id: Some(at),
             last_membership: StoredMembership::new(Some(at), joint),
         };
-        assert_eq!(
-            decode_snapshot_meta(encode_snapshot_meta(&meta)).unwrap(),
-            meta
-        );
+        assert_eq!(decode_snapshot_meta(encode_snapshot_meta(&meta)).unwrap(), meta);
         let none = SnapshotMeta::default();
-        assert_eq!(
-            decode_snapshot_meta(encode_snapshot_meta(&none)).unwrap(),
-            none
-        );
+        assert_eq!(decode_snapshot_meta(encode_snapshot_meta(&none)).unwrap(), none);
     }
 }

@@ -92,10 +92,7 @@ impl DiskSpace {
     ///
     /// # Errors
     /// The first other error. Lack of space as well when the disk is not monitored.
-    pub(crate) async fn retry_while_full<T, Running>(
-        &self,
-        mut operation: impl FnMut() -> Running,
-    ) -> io::Result<T>
+    pub(crate) async fn retry_while_full<T, Running>(&self, mut operation: impl FnMut() -> Running) -> io::Result<T>
     where
         Running: Future<Output = io::Result<T>>,
     {

@@ -51,11 +51,7 @@ pub enum StorageError {
     #[error(
         "{path} has format version {found}, and this release reads up to {supported}. Run the release that wrote it, or a newer one"
     )]
-    UnsupportedVersion {
-        path: String,
-        found: u32,
-        supported: u32,
-    },
+    UnsupportedVersion { path: String, found: u32, supported: u32 },
 
     /// Data that was durable cannot be read any more.
     #[error(
@@ -109,29 +105,17 @@ pub enum StorageError {
 
     /// A value in [`StorageOptions`](super::StorageOptions) is out of range.
     #[error("storage option {option}: {reason}")]
-    BadOption {
-        option: &'static str,
-        reason: &'static str,
-    },
+    BadOption { option: &'static str, reason: &'static str },
 }
 
 impl StorageError {
     /// For `map_err`: adds the attempted action and the file to an error of the disk.
     pub(crate) fn io(action: &'static str, path: &str) -> impl FnOnce(io::Error) -> Self {
         let path = path.to_owned();
-        move |source| Self::Io {
-            action,
-            path,
-            source,
-        }
+        move |source| Self::Io { action, path, source }
     }
 
-    pub(crate) fn damaged(
-        path: &str,
-        offset: usize,
-        group: Option<u32>,
-        reason: impl Into<String>,
-    ) -> Self {
+    pub(crate) fn damaged(path: &str, offset: usize, group: Option<u32>, reason: impl Into<String>) -> Self {
         Self::Damaged {
             path: path.to_owned(),
             offset: offset as u64,
@@ -160,9 +144,7 @@ pub(crate) async fn attempt<T>(
 }
 
 fn of_group(group: Option<u32>) -> String {
-    group
-        .map(|group| format!(" (group {group})"))
-        .unwrap_or_default()
+    group.map(|group| format!(" (group {group})")).unwrap_or_default()
 }
 
 fn newest(found: Option<u64>) -> String {

@@ -123,11 +123,7 @@ impl<T> GroupLog<T> {
             return VecDeque::new();
         }
         let removed = self.items.split_off(keep);
-        self.last = if self.items.is_empty() {
-            self.purged
-        } else {
-            after
-        };
+        self.last = if self.items.is_empty() { self.purged } else { after };
         removed
     }
 
@@ -137,9 +133,7 @@ impl<T> GroupLog<T> {
             return VecDeque::new();
         }
         let count = (upto.index + 1).saturating_sub(self.first);
-        let count = usize::try_from(count)
-            .unwrap_or(usize::MAX)
-            .min(self.items.len());
+        let count = usize::try_from(count).unwrap_or(usize::MAX).min(self.items.len());
         let rest = self.items.split_off(count);
         let removed = std::mem::replace(&mut self.items, rest);
         self.purged = Some(upto);
@@ -177,22 +171,11 @@ mod tests {
         for index in 5..10 {
             log.append(id(1, index), index).unwrap();
         }
-        assert_eq!(
-            log.append(id(1, 11), 11).unwrap_err().expected,
-            10,
-            "no gaps"
-        );
-        assert_eq!(
-            log.append(id(1, 9), 9).unwrap_err().expected,
-            10,
-            "no overwriting"
-        );
+        assert_eq!(log.append(id(1, 11), 11).unwrap_err().expected, 10, "no gaps");
+        assert_eq!(log.append(id(1, 9), 9).unwrap_err().expected, 10, "no overwriting");
 
         assert_eq!(log.purge(id(1, 6)), [5, 6]);
-        assert!(
-            log.purge(id(1, 5)).is_empty(),
-            "the purge point never decreases"
-        );
+        assert!(log.purge(id(1, 5)).is_empty(), "the purge point never decreases");
         assert_eq!((log.first(), log.end(), log.get(7)), (7, 10, Some(&7)));
 
         assert!(
@@ -205,14 +188,7 @@ mod tests {
         assert_eq!(log.last, Some(id(1, 6)));
 
         log.append(id(2, 7), 70).unwrap();
-        assert_eq!(
-            log.purge(id(3, 40)),
-            [70],
-            "a snapshot may reach beyond the log"
-        );
-        assert_eq!(
-            (log.last, log.first(), log.end()),
-            (Some(id(3, 40)), 41, 41)
-        );
+        assert_eq!(log.purge(id(3, 40)), [70], "a snapshot may reach beyond the log");
+        assert_eq!((log.last, log.first(), log.end()), (Some(id(3, 40)), 41, 41));
     }
 }

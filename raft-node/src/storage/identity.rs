@@ -91,11 +91,7 @@ pub(crate) struct IdentityFile {
 impl IdentityFile {
     pub(super) fn new(disk: Arc<dyn Disk>, identity: Identity, needs: u32) -> Arc<Self> {
         let needs = needs.into();
-        Arc::new(Self {
-            disk,
-            identity,
-            needs,
-        })
+        Arc::new(Self { disk, identity, needs })
     }
 
     /// Records, durably, that only releases that support this cluster version may open the directory (ADR
@@ -177,9 +173,6 @@ mod tests {
         let message = refused.to_string();
         let start = format!("identity has format version {}", VERSION + 1);
         assert!(message.starts_with(&start), "{message}");
-        assert!(
-            message.contains("Run the release that wrote it"),
-            "{message}"
-        );
+        assert!(message.contains("Run the release that wrote it"), "{message}");
     }
 }

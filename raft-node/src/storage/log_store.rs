@@ -68,20 +68,12 @@ impl LogStore {
 
     /// Like reading, without decoding the payloads. Returns at most `bytes_max` payload bytes, but at least
     /// one entry if there is one.
-    pub(crate) fn read_encoded(
-        &self,
-        range: impl RangeBounds<u64>,
-        bytes_max: usize,
-    ) -> Vec<(EntryId, Bytes)> {
+    pub(crate) fn read_encoded(&self, range: impl RangeBounds<u64>, bytes_max: usize) -> Vec<(EntryId, Bytes)> {
         self.wal.read(range, bytes_max)
     }
 
     fn read(&self, range: impl RangeBounds<u64>, bytes_max: usize) -> io::Result<Vec<Entry>> {
-        self.wal
-            .read(range, bytes_max)
-            .into_iter()
-            .map(decode)
-            .collect()
+        self.wal.read(range, bytes_max).into_iter().map(decode).collect()
     }
 }
 
@@ -107,11 +99,7 @@ impl RaftLogReader<TypeConfig> for LogStore {
         Ok(self.wal.vote().map(codec::vote))
     }
 
-    async fn limited_get_log_entries(
-        &mut self,
-        start: u64,
-        end: u64,
-    ) -> Result<Vec<Entry>, io::Error> {
+    async fn limited_get_log_entries(&mut self, start: u64, end: u64) -> Result<Vec<Entry>, io::Error> {
         self.read(start..end, REPLICATION_BYTES_MAX)
     }
 }
@@ -136,8 +124,7 @@ impl RaftLogStorage<TypeConfig> for LogStore {
     }
 
     async fn save_committed(&mut self, committed: Option<LogId>) -> Result<(), io::Error> {
-        self.wal
-            .save_committed(committed.as_ref().map(codec::entry_id));
+        self.wal.save_committed(committed.as_ref().map(codec::entry_id));
         Ok(())
     }
 
@@ -152,12 +139,7 @@ impl RaftLogStorage<TypeConfig> for LogStore {
     {
         let entries = entries
             .into_iter()
-            .map(|entry| {
-                (
-                    codec::entry_id(&entry.log_id),
-                    codec::encode_payload(&entry.payload),
-                )
-            })
+            .map(|entry| (codec::entry_id(&entry.log_id), codec::encode_payload(&entry.payload)))
             .collect();
         self.wal
             .append(entries, Box::new(|result| callback.io_completed(result)))
@@ -165,8 +147,7 @@ impl RaftLogStorage<TypeConfig> for LogStore {
 
     async fn truncate_after(&mut self, last_log_id: Option<LogId>) -> Result<(), io::Error> {
         probes::reached(probes::Mark::LogTruncated);
-        self.wal
-            .truncate_after(last_log_id.as_ref().map(codec::entry_id));
+        self.wal.truncate_after(last_log_id.as_ref().map(codec::entry_id));
         Ok(())
     }
 

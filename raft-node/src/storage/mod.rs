@@ -162,10 +162,7 @@ impl Storage {
         Box::pin(async move {
             options.check()?;
             let disk = &*platform.disk;
-            let lock = disk
-                .lock()
-                .await
-                .map_err(|source| StorageError::InUse { source })?;
+            let lock = disk.lock().await.map_err(|source| StorageError::InUse { source })?;
             let written = Identity::read(disk).await?;
             if let Some((found, needs)) = written {
                 identity.check(found, identity::PATH)?;
@@ -191,8 +188,7 @@ impl Storage {
                 }
             }
             check_snapshots(&recovered, &newest)?;
-            let wal =
-                Wal::start(&platform, identity, &options, &disk_space, recovered, lock).await?;
+            let wal = Wal::start(&platform, identity, &options, &disk_space, recovered, lock).await?;
             if written.is_none() {
                 identity.write(disk, identity::NEEDS_MIN).await?;
             }
@@ -237,10 +233,7 @@ impl Storage {
             let (log, none) = (log.clone(), Newest::default());
             SnapshotStore::new(&self.platform, self.identity, &self.disk_space, log, none)
         };
-        let snapshots = locked(&self.snapshots)
-            .entry(group)
-            .or_insert_with(empty)
-            .clone();
+        let snapshots = locked(&self.snapshots).entry(group).or_insert_with(empty).clone();
         (LogStore::new(log), snapshots)
     }
 
@@ -283,10 +276,7 @@ impl Storage {
 pub(crate) const ADMISSION_MARKER: &str = "admitted";
 
 /// Records, durably, that this node was admitted to its cluster.
-pub(crate) async fn write_admission_marker(
-    disk: &dyn Disk,
-    text: String,
-) -> Result<(), StorageError> {
+pub(crate) async fn write_admission_marker(disk: &dyn Disk, text: String) -> Result<(), StorageError> {
     file::replace_atomically(disk, "", ADMISSION_MARKER, vec![text.into()]).await
 }
 
@@ -298,9 +288,7 @@ fn check_snapshots(recovered: &Recovered, newest: &[(u32, Newest)]) -> Result<()
             .iter()
             .find(|(of, _)| of == group)
             .and_then(|(_, file)| file.meta.as_ref());
-        let found = meta
-            .and_then(|meta| meta.last_log_id)
-            .map(|last| last.index);
+        let found = meta.and_then(|meta| meta.last_log_id).map(|last| last.index);
         if found.is_none_or(|found| found < purged.index) {
             return Err(StorageError::MissingSnapshot {
                 group: *group,

@@ -15,10 +15,7 @@ pub const NODE_ID_FILE: &str = "node-id";
 /// # Errors
 /// Also if the directory was admitted, because it may have data.
 pub async fn assign_id(disk: &dyn Disk, node: u64) -> Result<(), StorageError> {
-    let _lock = disk
-        .lock()
-        .await
-        .map_err(|source| StorageError::InUse { source })?;
+    let _lock = disk.lock().await.map_err(|source| StorageError::InUse { source })?;
     if file::read_whole(disk, ADMISSION_MARKER).await?.is_some() {
         return Err(StorageError::io("create", ADMISSION_MARKER)(
             io::ErrorKind::AlreadyExists.into(),

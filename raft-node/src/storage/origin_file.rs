@@ -29,9 +29,7 @@ impl Origin {
     pub(crate) async fn read(disk: &dyn Disk) -> Result<Option<Self>, StorageError> {
         let bytes = file::read_whole(disk, ORIGIN_FILE).await?;
         let damaged = || StorageError::damaged(ORIGIN_FILE, 0, None, "its checksum does not match");
-        bytes
-            .map(|bytes| Self::decode(&bytes).ok_or_else(damaged))
-            .transpose()
+        bytes.map(|bytes| Self::decode(&bytes).ok_or_else(damaged)).transpose()
     }
 
     /// Durable when this returns.

@@ -137,9 +137,7 @@ impl QuarantineFiles {
                 return Ok(());
             }
             let oldest = known.first().map(|(of, _)| *of);
-            files
-                .remove(|of| of != checkpoint && Some(of) != oldest)
-                .await?;
+            files.remove(|of| of != checkpoint && Some(of) != oldest).await?;
             let stem = format!("{EVIDENCE}/{:08x}-{checkpoint:016x}", files.group);
             // Taken first, because a leader's snapshot may replace both.
             let entries = log.read_encoded(.., usize::MAX);

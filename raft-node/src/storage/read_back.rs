@@ -25,8 +25,5 @@ pub(crate) fn damage(reason: impl ToString) -> io::Error {
 
 /// Whether an error proves that a file is damaged or missing.
 pub(crate) fn is_damage(error: &io::Error) -> bool {
-    matches!(
-        error.kind(),
-        io::ErrorKind::InvalidData | io::ErrorKind::NotFound
-    )
+    matches!(error.kind(), io::ErrorKind::InvalidData | io::ErrorKind::NotFound)
 }

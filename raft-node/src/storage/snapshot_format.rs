@@ -48,11 +48,7 @@ struct HeaderRecord {
 }
 
 /// Decodes the snapshot file of any node of `cluster`, verifying all checksums.
-pub(crate) fn read_snapshot(
-    cluster: u128,
-    group: u32,
-    file: Bytes,
-) -> Result<Snapshot, StorageError> {
+pub(crate) fn read_snapshot(cluster: u128, group: u32, file: Bytes) -> Result<Snapshot, StorageError> {
     let frames = FrameReader {
         path: "the snapshot".to_owned(),
         group,
@@ -78,12 +74,7 @@ pub(super) struct SnapshotWriter {
 }
 
 impl SnapshotWriter {
-    pub(super) fn new(
-        file: Arc<dyn File>,
-        identity: Identity,
-        group: u32,
-        meta: &SnapshotMeta,
-    ) -> Self {
+    pub(super) fn new(file: Arc<dyn File>, identity: Identity, group: u32, meta: &SnapshotMeta) -> Self {
         let mut writer = Self {
             file,
             buffer: BytesMut::new(),
@@ -124,8 +115,7 @@ impl SnapshotWriter {
     }
 
     fn put_frame(&mut self, tag: u8, bytes: &[u8]) {
-        self.buffer
-            .put_slice(&frame_header(self.number, tag, bytes));
+        self.buffer.put_slice(&frame_header(self.number, tag, bytes));
         self.buffer.put_slice(bytes);
         self.number += 1;
     }
@@ -190,9 +180,7 @@ impl SnapshotReader {
         let node = identity.node;
         identity.check(Identity { cluster, node }, &frames.path)?;
         if header.group != frames.group {
-            return Err(damaged(
-                "its header and its file name contain different groups",
-            ));
+            return Err(damaged("its header and its file name contain different groups"));
         }
         let meta = codec::decode_snapshot_meta(header.meta)
             .map_err(|error| damaged(&format!("its metadata cannot be read: {error}")))?;
@@ -259,10 +247,7 @@ impl SnapshotReader {
     ///
     /// # Errors
     /// The outer error concerns the file, and the inner one the contents of an intact part.
-    pub(crate) fn restore(
-        mut self,
-        machine: &mut dyn Machine,
-    ) -> Result<Result<(), RestoreError>, StorageError> {
+    pub(crate) fn restore(mut self, machine: &mut dyn Machine) -> Result<Result<(), RestoreError>, StorageError> {
         let mut unreadable = None;
         let restored = machine.restore_from(&mut (0..).map_while(|part| {
             if unreadable.is_some() {
@@ -335,9 +320,7 @@ impl FrameReader {
             // The header is read alone, because some callers need nothing else.
             let block = if self.number == 0 { 0 } else { BLOCK_BYTES };
             let ahead = (self.file_bytes - from).min(block as u64) as usize;
-            let more = self
-                .read(from, ahead.max(count - self.buffer.len()))
-                .await?;
+            let more = self.read(from, ahead.max(count - self.buffer.len())).await?;
             self.buffer = [&self.buffer[..], &more[..]].concat().into();
         }
         self.offset += count as u64;

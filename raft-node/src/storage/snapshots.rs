@@ -134,11 +134,7 @@ impl SnapshotStore {
     ///
     /// # Errors
     /// The previous snapshot is still there, or the new one is: never neither.
-    pub async fn save_state(
-        &self,
-        meta: &SnapshotMeta,
-        state: Box<dyn FrozenState>,
-    ) -> io::Result<()> {
+    pub async fn save_state(&self, meta: &SnapshotMeta, state: Box<dyn FrozenState>) -> io::Result<()> {
         let (store, meta) = (self.clone(), meta.clone());
         let work = async move {
             let temporary = store.temporary_path();
@@ -220,11 +216,7 @@ impl SnapshotStore {
         self.remove_after_error(temporary, written).await
     }
 
-    async fn remove_after_error(
-        &self,
-        temporary: &str,
-        written: io::Result<u64>,
-    ) -> io::Result<u64> {
+    async fn remove_after_error(&self, temporary: &str, written: io::Result<u64>) -> io::Result<u64> {
         if written.is_err() {
             self.remove_temporary(temporary).await;
         }
@@ -241,29 +233,19 @@ impl SnapshotStore {
     }
 
     /// Gives a complete and synced temporary file its final name, and deletes the older snapshots.
-    async fn replace_newest(
-        &self,
-        temporary: &str,
-        meta: SnapshotMeta,
-        bytes: u64,
-    ) -> io::Result<()> {
+    async fn replace_newest(&self, temporary: &str, meta: SnapshotMeta, bytes: u64) -> io::Result<()> {
         if !planted!(SnapshotBeforeTruncation) {
             self.log.sync().await?;
         }
         let _replacing = self.replacing.lock().await;
         let covered = covered(&meta);
-        if self
-            .newest()
-            .is_some_and(|newest| self::covered(&newest) > covered)
-        {
+        if self.newest().is_some_and(|newest| self::covered(&newest) > covered) {
             self.remove_temporary(temporary).await;
             return Ok(());
         }
         let (disk, space, path) = (&*self.disk, &self.disk_space, path(self.group, covered));
         let rename = async {
-            space
-                .retry_while_full(|| disk.rename(temporary, &path))
-                .await?;
+            space.retry_while_full(|| disk.rename(temporary, &path)).await?;
             space.retry_while_full(|| disk.sync_dir(DIRECTORY)).await
         };
         let renamed = attempt("rename", temporary, rename).await;
@@ -276,9 +258,7 @@ impl SnapshotStore {
             is_damaged: false,
         });
         for name in disk.list(DIRECTORY).await? {
-            if parse_name(&name)
-                .is_some_and(|(group, older)| group == self.group && older < covered)
-            {
+            if parse_name(&name).is_some_and(|(group, older)| group == self.group && older < covered) {
                 disk.remove(&format!("{DIRECTORY}/{name}")).await?;
             }
         }
@@ -309,10 +289,7 @@ impl SnapshotStore {
     }
 
     /// The parts of an open snapshot, read a few ahead of the consumer. Nothing follows an error.
-    pub(crate) fn stream(
-        &self,
-        mut reader: SnapshotReader,
-    ) -> mpsc::Receiver<Result<Bytes, StorageError>> {
+    pub(crate) fn stream(&self, mut reader: SnapshotReader) -> mpsc::Receiver<Result<Bytes, StorageError>> {
         let (mut sender, parts) = mpsc::channel(QUEUED_PARTS_MAX);
         let work = async move {
             while let Some(part) = reader.next_part().await.transpose() {
@@ -371,12 +348,7 @@ fn ended_early() -> io::Error {
     io::Error::other("the task that writes the snapshot ended early")
 }
 
-async fn open(
-    disk: &dyn Disk,
-    identity: Identity,
-    group: u32,
-    covered: u64,
-) -> Result<SnapshotReader, StorageError> {
+async fn open(disk: &dyn Disk, identity: Identity, group: u32, covered: u64) -> Result<SnapshotReader, StorageError> {
     let path = path(group, covered);
     let file = attempt("open", &path, disk.open(&path, false)).await?;
     SnapshotReader::open(file, path, identity, group).await

@@ -71,10 +71,7 @@ impl AppendPacer {
         let (more, deadline) = if self.target_votes() {
             (0, now + VOTER_DELAY_MAX)
         } else {
-            (
-                self.entries_max - 1,
-                next_round(self.epoch, LEARNER_INTERVAL, now),
-            )
+            (self.entries_max - 1, next_round(self.epoch, LEARNER_INTERVAL, now))
         };
         self.next = Some(NextAppend {
             sent_when_past: last + more,
@@ -133,10 +130,7 @@ mod tests {
         tokio::time::sleep(VOTER_DELAY_MAX * 2).await;
         assert!(is_ready(&mut pacer), "without entries, after the delay");
         pacer.sent(6);
-        assert!(
-            is_ready(&mut pacer),
-            "the rest of a split append follows at once"
-        );
+        assert!(is_ready(&mut pacer), "the rest of a split append follows at once");
     }
 
     #[tokio::test]

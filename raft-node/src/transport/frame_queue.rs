@@ -183,11 +183,7 @@ mod tests {
         queue.send(2, frame(7, 1)).unwrap();
         assert_eq!(numbers(&mut stream), [6]);
         assert_eq!(numbers(&mut stream), [7]);
-        let sent = (
-            traffic.messages(),
-            traffic.frames(),
-            traffic.payload_bytes(),
-        );
+        let sent = (traffic.messages(), traffic.frames(), traffic.payload_bytes());
         assert_eq!(sent, (3, 6, 40 + BYTES_SOFT_MAX as u64 + 1));
         drop(stream);
         assert_eq!(queue.send(2, frame(8, 1)), Err(NotSent::Closed));

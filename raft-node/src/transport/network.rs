@@ -20,13 +20,11 @@ use bytes::Bytes;
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
 use futures::{Stream, StreamExt};
-use openraft::error::{
-    NetworkError, RPCError, ReplicationClosed, StreamingError, Timeout, Unreachable,
-};
+use openraft::error::{NetworkError, RPCError, ReplicationClosed, StreamingError, Timeout, Unreachable};
 use openraft::network::{Backoff, RPCOption, RPCTypes};
 use openraft::raft::{
-    AppendEntriesRequest, AppendError, AppendResult, SnapshotResponse, TransferLeaderRequest,
-    TransferLeaderResponse, VoteRequest, VoteResponse,
+    AppendEntriesRequest, AppendError, AppendResult, SnapshotResponse, TransferLeaderRequest, TransferLeaderResponse,
+    VoteRequest, VoteResponse,
 };
 use openraft::{OptionalSend, RaftNetworkFactory, RaftNetworkV2};
 use tokio::time::Instant;
@@ -179,11 +177,7 @@ impl Network {
     }
 
     /// Entries may wait for a slow disk; a late heartbeat has no use.
-    fn append_time(
-        &self,
-        request: &AppendEntriesRequest<TypeConfig>,
-        option: &RPCOption,
-    ) -> Duration {
+    fn append_time(&self, request: &AppendEntriesRequest<TypeConfig>, option: &RPCOption) -> Duration {
         if request.entries.is_empty() {
             option.soft_ttl()
         } else {
@@ -197,11 +191,7 @@ type Sent = Vec<(Result<Call, CallError>, AppendRange)>;
 impl RaftNetworkV2<TypeConfig> for Network {
     type SnapshotData = SnapshotData;
 
-    async fn append_entries(
-        &mut self,
-        request: AppendEntriesRequest<TypeConfig>,
-        option: RPCOption,
-    ) -> Appended {
+    async fn append_entries(&mut self, request: AppendEntriesRequest<TypeConfig>, option: RPCOption) -> Appended {
         let time = self.append_time(&request, &option);
         let sent = self.start_append(request, time);
         self.finish_append(sent, time).await
@@ -244,8 +234,7 @@ impl RaftNetworkV2<TypeConfig> for Network {
     ) -> Result<VoteResponse<TypeConfig>, RpcError> {
         let payload = wire::vote_request_to_wire(&request);
         let (kind, read) = (Kind::Vote, wire::vote_reply_from_wire);
-        self.ask(kind, RPCTypes::Vote, payload, option.soft_ttl(), read)
-            .await
+        self.ask(kind, RPCTypes::Vote, payload, option.soft_ttl(), read).await
     }
 
     async fn pre_vote(
@@ -266,14 +255,8 @@ impl RaftNetworkV2<TypeConfig> for Network {
     ) -> Result<TransferLeaderResponse<TypeConfig>, RpcError> {
         let payload = wire::transfer_to_wire(&request);
         let (kind, read) = (Kind::TransferLeader, wire::transfer_reply_from_wire);
-        self.ask(
-            kind,
-            RPCTypes::TransferLeader,
-            payload,
-            option.soft_ttl(),
-            read,
-        )
-        .await
+        self.ask(kind, RPCTypes::TransferLeader, payload, option.soft_ttl(), read)
+            .await
     }
 
     async fn full_snapshot(
@@ -339,9 +322,7 @@ struct Pipeline<'s, S> {
 }
 
 fn reordered() -> RpcError {
-    RPCError::Network(NetworkError::from_string(
-        "an append overtook the one before it",
-    ))
+    RPCError::Network(NetworkError::from_string("an append overtook the one before it"))
 }
 
 impl<S> Pipeline<'_, S>

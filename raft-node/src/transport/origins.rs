@@ -87,20 +87,13 @@ impl Origins {
     ///
     /// # Errors
     /// The snapshot must not be installed.
-    pub(crate) async fn adopt(
-        &self,
-        disk: &dyn Disk,
-        origin: Option<&peer::Origin>,
-    ) -> Result<(), String> {
+    pub(crate) async fn adopt(&self, disk: &dyn Disk, origin: Option<&peer::Origin>) -> Result<(), String> {
         let Some(offered) = origin.map(Origin::from) else {
             return Ok(());
         };
         let _writing = self.writing.lock().await;
         if self.own.get().is_none() {
-            offered
-                .write(disk)
-                .await
-                .map_err(|error| error.to_string())?;
+            offered.write(disk).await.map_err(|error| error.to_string())?;
         }
         if self.own.get_or_init(|| offered.clone()).id == offered.id {
             Ok(())
@@ -136,11 +129,7 @@ impl Origins {
 
     /// If `node` has another origin: a sentence that names both.
     pub(crate) fn conflict(&self, node: u64) -> Option<String> {
-        let other = self
-            .conflicts
-            .borrow()
-            .get(&node_id::first(node))
-            .cloned()?;
+        let other = self.conflicts.borrow().get(&node_id::first(node)).cloned()?;
         Some(self.describe_conflict(node, &other))
     }
 
@@ -149,10 +138,7 @@ impl Origins {
     }
 
     fn describe_conflict(&self, node: u64, other: &Origin) -> String {
-        let own = self
-            .own
-            .get()
-            .expect("only a node with an origin has conflicts");
+        let own = self.own.get().expect("only a node with an origin has conflicts");
         format!(
             "node {node} was restored from another state than this node, so they refuse each other. It has {other}. This node has {own}"
         )

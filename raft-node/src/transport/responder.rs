@@ -22,11 +22,7 @@ impl Responder {
             origin: None,
             ..*request
         };
-        Self {
-            queue,
-            node,
-            request,
-        }
+        Self { queue, node, request }
     }
 
     /// Lets the answer carry this node's origin.

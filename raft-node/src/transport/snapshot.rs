@@ -134,14 +134,10 @@ pub(crate) fn chunks(part: u32, mut rest: Bytes) -> Vec<SnapshotChunk> {
 }
 
 /// Receives the header, with which every snapshot begins.
-pub(crate) async fn receive_header(
-    pieces: &mut Streaming<SnapshotPiece>,
-) -> Result<SnapshotHeader, Status> {
+pub(crate) async fn receive_header(pieces: &mut Streaming<SnapshotPiece>) -> Result<SnapshotHeader, Status> {
     match next(pieces).await? {
         Some(Piece::Header(header)) => Ok(header),
-        _ => Err(Status::invalid_argument(
-            "a snapshot begins with its header",
-        )),
+        _ => Err(Status::invalid_argument("a snapshot begins with its header")),
     }
 }
 
@@ -207,14 +203,6 @@ mod tests {
             .map(|chunk| (chunk.part, chunk.bytes.len(), chunk.last))
             .collect();
         let full = PIECE_BYTES_MAX;
-        assert_eq!(
-            cut,
-            [
-                (0, full, false),
-                (0, 1, true),
-                (1, 0, true),
-                (2, full, true)
-            ]
-        );
+        assert_eq!(cut, [(0, full, false), (0, 1, true), (1, 0, true), (2, full, true)]);
     }
 }

@@ -32,9 +32,7 @@ impl Traffic {
     pub(crate) fn count(&self, message: &[Frame]) {
         let bytes: usize = message.iter().map(|frame| frame.payload.len()).sum();
         self.messages.fetch_add(1, Ordering::Relaxed);
-        self.frames
-            .fetch_add(message.len() as u64, Ordering::Relaxed);
-        self.payload_bytes
-            .fetch_add(bytes as u64, Ordering::Relaxed);
+        self.frames.fetch_add(message.len() as u64, Ordering::Relaxed);
+        self.payload_bytes.fetch_add(bytes as u64, Ordering::Relaxed);
     }
 }

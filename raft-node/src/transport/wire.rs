@@ -52,10 +52,7 @@ pub(crate) const REFUSED: u32 = 1 << 30;
 
 impl Kind {
     pub(crate) fn is_consensus(self) -> bool {
-        matches!(
-            self,
-            Self::Append | Self::Vote | Self::PreVote | Self::TransferLeader
-        )
+        matches!(self, Self::Append | Self::Vote | Self::PreVote | Self::TransferLeader)
     }
 
     pub(crate) fn from_number(number: u32) -> Option<Self> {
@@ -255,9 +252,7 @@ pub(crate) fn append_to_wire(
     })
 }
 
-pub(crate) fn append_from_wire(
-    bytes: Bytes,
-) -> Result<AppendEntriesRequest<TypeConfig>, DecodeError> {
+pub(crate) fn append_from_wire(bytes: Bytes) -> Result<AppendEntriesRequest<TypeConfig>, DecodeError> {
     let message = peer::AppendRequest::decode(bytes)?;
     let entries = message
         .entries
@@ -295,9 +290,7 @@ pub(crate) fn append_reply_to_wire(reply: &AppendResult<TypeConfig>) -> Bytes {
         Err(AppendError::Conflict { .. }) => Wire::Conflict(true),
         Err(AppendError::HigherVote(vote)) => Wire::Higher(vote_to_wire(vote)),
     };
-    encode(&peer::AppendReply {
-        result: Some(result),
-    })
+    encode(&peer::AppendReply { result: Some(result) })
 }
 
 /// The log ids of a request that its reply refers to, and does not repeat.
@@ -318,9 +311,7 @@ pub(crate) fn append_reply_from_wire(
         Wire::Success(_) => Ok(range.last),
         Wire::Partial(partial) => Ok(partial.matching.map(log_id_from_wire)),
         Wire::Conflict(_) => Err(AppendError::Conflict {
-            log_id: range
-                .previous
-                .ok_or(DecodeError::Missing("the conflicting entry"))?,
+            log_id: range.previous.ok_or(DecodeError::Missing("the conflicting entry"))?,
             hint: None,
         }),
         Wire::Higher(vote) => Err(AppendError::HigherVote(vote_from_wire(Some(vote))?)),
@@ -337,10 +328,7 @@ pub(crate) fn vote_request_to_wire(request: &VoteRequest<TypeConfig>) -> Bytes {
 
 /// `own` is the receiver's vote. The frame does not name the leader that has authorized a transfer: it is the only leader of
 /// the term before the candidate's.
-pub(crate) fn vote_request_from_wire(
-    bytes: Bytes,
-    own: Vote,
-) -> Result<VoteRequest<TypeConfig>, DecodeError> {
+pub(crate) fn vote_request_from_wire(bytes: Bytes, own: Vote) -> Result<VoteRequest<TypeConfig>, DecodeError> {
     let message = peer::VoteRequest::decode(bytes)?;
     let last = message.last.map(log_id_from_wire);
     let mut request = VoteRequest::<TypeConfig>::new(vote_from_wire(message.vote)?, last);
@@ -375,9 +363,7 @@ pub(crate) fn transfer_to_wire(request: &TransferLeaderRequest<TypeConfig>) -> B
     })
 }
 
-pub(crate) fn transfer_from_wire(
-    bytes: Bytes,
-) -> Result<TransferLeaderRequest<TypeConfig>, DecodeError> {
+pub(crate) fn transfer_from_wire(bytes: Bytes) -> Result<TransferLeaderRequest<TypeConfig>, DecodeError> {
     let message = peer::TransferRequest::decode(bytes)?;
     Ok(TransferLeaderRequest::new(
         vote_from_wire(message.from)?,
@@ -390,27 +376,19 @@ pub(crate) fn transfer_reply_to_wire(reply: &TransferLeaderResponse<TypeConfig>)
     use peer::transfer_reply::Result as Wire;
     let result = match reply {
         Ok(()) => Wire::Accepted(true),
-        Err(TransferLeaderError::VoteChanged { expected, actual }) => {
-            Wire::VoteChanged(peer::VoteChanged {
-                expected: Some(vote_to_wire(expected)),
-                actual: Some(vote_to_wire(actual)),
-            })
-        }
-        Err(TransferLeaderError::LogNotFlushed { expected, actual }) => {
-            Wire::LogNotFlushed(peer::LogNotFlushed {
-                expected: option_to_wire(expected),
-                actual: option_to_wire(actual),
-            })
-        }
+        Err(TransferLeaderError::VoteChanged { expected, actual }) => Wire::VoteChanged(peer::VoteChanged {
+            expected: Some(vote_to_wire(expected)),
+            actual: Some(vote_to_wire(actual)),
+        }),
+        Err(TransferLeaderError::LogNotFlushed { expected, actual }) => Wire::LogNotFlushed(peer::LogNotFlushed {
+            expected: option_to_wire(expected),
+            actual: option_to_wire(actual),
+        }),
     };
-    encode(&peer::TransferReply {
-        result: Some(result),
-    })
+    encode(&peer::TransferReply { result: Some(result) })
 }
 
-pub(crate) fn transfer_reply_from_wire(
-    bytes: Bytes,
-) -> Result<TransferLeaderResponse<TypeConfig>, DecodeError> {
+pub(crate) fn transfer_reply_from_wire(bytes: Bytes) -> Result<TransferLeaderResponse<TypeConfig>, DecodeError> {
     use peer::transfer_reply::Result as Wire;
     let result = peer::TransferReply::decode(bytes)?.result;
     Ok(match result.ok_or(DecodeError::Missing("result"))? {

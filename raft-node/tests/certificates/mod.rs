@@ -5,8 +5,7 @@ use std::sync::Arc;
 
 use raft_node::platform::tls::{Tls, TlsError, TlsFiles, node_name};
 use rcgen::{
-    BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair,
-    date_time_ymd,
+    BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair, date_time_ymd,
 };
 
 /// The id of the cluster in `toy`.
@@ -31,10 +30,7 @@ impl Authority {
     /// Signs a certificate for this name, which has expired if `expired`. Returns it with its key.
     pub fn sign(&self, name: &str, expired: bool) -> (String, String) {
         let mut params = CertificateParams::new(vec![name.to_owned()]).unwrap();
-        params.extended_key_usages = vec![
-            ExtendedKeyUsagePurpose::ClientAuth,
-            ExtendedKeyUsagePurpose::ServerAuth,
-        ];
+        params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ClientAuth, ExtendedKeyUsagePurpose::ServerAuth];
         params.not_before = date_time_ymd(2020, 1, 1);
         if expired {
             params.not_after = date_time_ymd(2021, 1, 1);

@@ -18,8 +18,7 @@ use raft_node::machine::Stamp;
 use raft_node::platform::{Platform, Spawner};
 use raft_node::storage::{LogStore, SnapshotStore, Storage, StorageError, StorageOptions};
 use raft_node::types::{
-    Batch, CommittedLeaderId, Entry, LeaderId, LogId, Membership, SnapshotMeta, StoredMembership,
-    TypeConfig, Vote,
+    Batch, CommittedLeaderId, Entry, LeaderId, LogId, Membership, SnapshotMeta, StoredMembership, TypeConfig, Vote,
 };
 use test_disks::sim_disk::SimDisk;
 use test_disks::volatile_cache_disk::{CacheMode, VolatileCacheDisk};
@@ -59,10 +58,7 @@ pub async fn open(disk: &SimDisk) -> Result<Storage, StorageError> {
 }
 
 /// Opens the storage through a disk that keeps unsynced data in the memory of the process.
-pub async fn open_with_volatile_cache(
-    disk: &SimDisk,
-    early_writes: Option<u64>,
-) -> Result<Storage, StorageError> {
+pub async fn open_with_volatile_cache(disk: &SimDisk, early_writes: Option<u64>) -> Result<Storage, StorageError> {
     let mode = CacheMode::HonestSyncs { early_writes };
     let platform = Platform {
         disk: Arc::new(VolatileCacheDisk::new(disk.mount(), mode)),
@@ -84,10 +80,7 @@ pub fn log_id(term: u64, index: u64) -> LogId {
 
 pub fn vote(term: u64, node: u64) -> Vote {
     Vote {
-        leader_id: LeaderId {
-            term,
-            voted_for: node,
-        },
+        leader_id: LeaderId { term, voted_for: node },
         committed: false,
     }
 }
@@ -162,21 +155,14 @@ pub async fn save_snapshot(snapshots: &SnapshotStore, upto: LogId) -> io::Result
     snapshots
         .save(
             &meta,
-            vec![
-                Bytes::from_static(b"state"),
-                Bytes::new(),
-                Bytes::from(vec![7; 700]),
-            ],
+            vec![Bytes::from_static(b"state"), Bytes::new(), Bytes::from(vec![7; 700])],
         )
         .await
 }
 
 /// Paths of the log's segments, oldest first.
 pub fn segments(disk: &SimDisk) -> Vec<String> {
-    disk.paths()
-        .into_iter()
-        .filter(|path| path.ends_with(".seg"))
-        .collect()
+    disk.paths().into_iter().filter(|path| path.ends_with(".seg")).collect()
 }
 
 /// Lets all other tasks run until they wait.

@@ -15,8 +15,8 @@ use raft_node::machine::{EncodedParts, FrozenState, PartReader};
 use raft_node::platform::Platform;
 use raft_node::storage::StorageOptions;
 use raft_node::{
-    Client, Entry, GroupStatus, LeaderTask, Machine, Node, NodeConfig, ProposeError, RestoreError,
-    Role, StartError, UnsupportedEntry,
+    Client, Entry, GroupStatus, LeaderTask, Machine, Node, NodeConfig, ProposeError, RestoreError, Role, StartError,
+    UnsupportedEntry,
 };
 
 /// A command that this state machine cannot decode.
@@ -76,8 +76,7 @@ impl Machine for Toy {
             if text == "tick" {
                 self.due_ms.retain(|due| *due > entry.stamp.at_ms);
             } else if let Some(ms) = text.strip_prefix("due:") {
-                self.due_ms
-                    .insert(entry.stamp.at_ms + ms.parse::<u64>().unwrap());
+                self.due_ms.insert(entry.stamp.at_ms + ms.parse::<u64>().unwrap());
             }
             let strays = text.strip_prefix("stray:");
             if strays.is_some_and(|nodes| nodes.contains(&self.node.to_string())) {
@@ -140,9 +139,10 @@ impl Machine for Toy {
     }
 
     fn save(&self) -> Vec<Bytes> {
-        let seen = self.first_index.iter().map(|(command, index)| {
-            Bytes::from(format!("{index} {}", String::from_utf8_lossy(command)))
-        });
+        let seen = self
+            .first_index
+            .iter()
+            .map(|(command, index)| Bytes::from(format!("{index} {}", String::from_utf8_lossy(command))));
         let due = self.due_ms.iter().map(|due| Bytes::from(format!("{due} ")));
         seen.chain(due).collect()
     }
@@ -190,8 +190,7 @@ impl Machine for Toy {
             if command.is_empty() {
                 self.due_ms.insert(number);
             } else {
-                self.first_index
-                    .insert(Bytes::from(command.to_owned()), number);
+                self.first_index.insert(Bytes::from(command.to_owned()), number);
             }
         }
         Ok(())
@@ -229,12 +228,7 @@ impl Cluster {
         cluster
     }
 
-    pub fn prepare(
-        count: u64,
-        groups: Vec<u32>,
-        adjust: Adjust,
-        leader_tasks: Vec<Arc<dyn LeaderTask>>,
-    ) -> Self {
+    pub fn prepare(count: u64, groups: Vec<u32>, adjust: Adjust, leader_tasks: Vec<Arc<dyn LeaderTask>>) -> Self {
         Self {
             nodes: BTreeMap::new(),
             peers: free_addresses(count),
@@ -328,10 +322,7 @@ impl Cluster {
     /// A node's whole feed of a group, once it has no gap.
     pub async fn feed(&self, node: u64, group: u32) -> Vec<Facts> {
         let feed = self.nodes[&node].feed(group).unwrap();
-        eventually("a feed without gaps", || {
-            feed.gaps().is_empty().then_some(())
-        })
-        .await;
+        eventually("a feed without gaps", || feed.gaps().is_empty().then_some(())).await;
         let mut all: Vec<Facts> = Vec::new();
         loop {
             let from = all.last().map_or(1, Facts::end);

@@ -17,9 +17,7 @@ pub(super) fn new_key() -> Result<KeyPair, rcgen::Error> {
 }
 
 /// A new key, and the request for its certificate.
-pub(super) fn new_request(
-    host: &str,
-) -> Result<(KeyPair, CertificateSigningRequest), rcgen::Error> {
+pub(super) fn new_request(host: &str) -> Result<(KeyPair, CertificateSigningRequest), rcgen::Error> {
     let key = new_key()?;
     let mut params = CertificateParams::new([host.to_owned()])?;
     params.distinguished_name = DistinguishedName::new();

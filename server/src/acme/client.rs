@@ -94,10 +94,7 @@ impl AcmeClient {
 }
 
 impl HttpClient for AcmeClient {
-    fn request(
-        &self,
-        request: Request<BodyWrapper<Bytes>>,
-    ) -> BoxFuture<'static, Result<BytesResponse, Error>> {
+    fn request(&self, request: Request<BodyWrapper<Bytes>>) -> BoxFuture<'static, Result<BytesResponse, Error>> {
         Box::pin(self.clone().send(request))
     }
 }

@@ -47,9 +47,7 @@ impl Host {
     fn new(origin: &str) -> Result<Arc<Self>, ConfigError> {
         let name = certified_host(origin).ok_or_else(|| ConfigError::Field {
             field: "acme",
-            reason: format!(
-                "`{origin:.300}` must be https:// and a host name to get a certificate"
-            ),
+            reason: format!("`{origin:.300}` must be https:// and a host name to get a certificate"),
         })?;
         Ok(Arc::new(Self {
             name,

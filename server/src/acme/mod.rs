@@ -141,9 +141,7 @@ impl Acme {
     /// Refuses requests over HTTPS for other host names.
     pub(crate) fn host_guard(&self) -> Guard {
         let hosts = self.hosts.clone();
-        Arc::new(move |request| {
-            unknown_host::is_refused(&hosts, request).then(unknown_host::refusal)
-        })
+        Arc::new(move |request| unknown_host::is_refused(&hosts, request).then(unknown_host::refusal))
     }
 
     /// A function that returns the present state of each host.

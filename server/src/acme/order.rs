@@ -4,8 +4,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use instant_acme::{
-    Account, AuthorizationStatus, ChallengeStatus, ChallengeType, Error, Identifier, Key, NewOrder,
-    Order, OrderStatus, Problem, RetryPolicy,
+    Account, AuthorizationStatus, ChallengeStatus, ChallengeType, Error, Identifier, Key, NewOrder, Order, OrderStatus,
+    Problem, RetryPolicy,
 };
 use rustls::ClientConfig;
 use rustls::pki_types::PrivatePkcs8KeyDer;
@@ -49,11 +49,7 @@ impl Authority {
     }
 
     /// Orders a certificate with a new key. The caller removes the challenge from the host's state.
-    pub(super) async fn order(
-        &self,
-        client: &AcmeClient,
-        host: &Host,
-    ) -> Result<Certificate, Cause> {
+    pub(super) async fn order(&self, client: &AcmeClient, host: &Host) -> Result<Certificate, Cause> {
         let cause = |error| cause_of(error, client);
         let account = self.account(client).await?;
         let names = [Identifier::Dns(host.name.clone())];
@@ -131,12 +127,8 @@ async fn validation_problem(order: &mut Order) -> Result<Option<Problem>, Error>
 fn cause_of(error: Error, client: &AcmeClient) -> Cause {
     match (error, client.last_status()) {
         (Error::Api(problem), _) => Cause::of_refusal(problem),
-        (Error::Other(why), _) if why.is::<service_client::Error>() => {
-            Cause::Unreachable(why.to_string())
-        }
-        (Error::Json(_), Some(status)) => {
-            Cause::Unexpected(format!("its answer with the status {status} is not ACME"))
-        }
+        (Error::Other(why), _) if why.is::<service_client::Error>() => Cause::Unreachable(why.to_string()),
+        (Error::Json(_), Some(status)) => Cause::Unexpected(format!("its answer with the status {status} is not ACME")),
         (error, _) => Cause::Unexpected(error.to_string()),
     }
 }

@@ -30,9 +30,7 @@ impl Validity {
 /// The pause after this number of consecutive failures, which is at least what the authority has asked for.
 pub(super) fn pause_s(count: u32, requested_s: u64) -> u64 {
     let own = match count {
-        ..=HOURLY_FAILURES_MAX => {
-            PAUSES_S[(count.saturating_sub(1) as usize).min(PAUSES_S.len() - 1)]
-        }
+        ..=HOURLY_FAILURES_MAX => PAUSES_S[(count.saturating_sub(1) as usize).min(PAUSES_S.len() - 1)],
         _ => ABANDONED_PAUSE_S,
     };
     own.max(requested_s.min(REQUESTED_PAUSE_S_MAX))

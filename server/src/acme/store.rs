@@ -101,10 +101,7 @@ fn write(path: &Path, bytes: &[u8]) -> Result<(), FileError> {
 }
 
 /// `None` if the file does not exist.
-fn read<T, E: ToString>(
-    path: &Path,
-    parse: impl FnOnce(String) -> Result<T, E>,
-) -> Result<Option<T>, FileError> {
+fn read<T, E: ToString>(path: &Path, parse: impl FnOnce(String) -> Result<T, E>) -> Result<Option<T>, FileError> {
     match fs::read_to_string(path) {
         Ok(text) => parse(text).map(Some).map_err(|why| error(path, why)),
         Err(why) if why.kind() == ErrorKind::NotFound => Ok(None),

@@ -47,11 +47,7 @@ pub const fn read<S>(path: &'static str, handler: fn() -> MethodRouter<S>) -> Ro
 }
 
 /// A route that needs [`Permission::Write`].
-pub const fn write<S>(
-    method: Method,
-    path: &'static str,
-    handler: fn() -> MethodRouter<S>,
-) -> Route<S> {
+pub const fn write<S>(method: Method, path: &'static str, handler: fn() -> MethodRouter<S>) -> Route<S> {
     Route {
         method,
         path,
@@ -182,9 +178,8 @@ impl Guard {
                 Role::Operator => Permission::Write,
                 Role::ReadOnly => Permission::Read,
                 _ => {
-                    let detail = format!(
-                        "role {role} has no access to this listener: operator or read-only is required"
-                    );
+                    let detail =
+                        format!("role {role} has no access to this listener: operator or read-only is required");
                     return Err(Problem::new(Code::ROLE_MISSING, detail));
                 }
             };

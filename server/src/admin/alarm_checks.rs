@@ -19,25 +19,18 @@ pub(crate) fn alarm_checks(admin: &Admin) -> Vec<Alarm> {
         alarms.extend(causes.into_iter().map(|cause| Alarm::new(kind, cause)));
     };
     let (health, groups) = (admin.node.health(), admin.node.status());
-    add(
-        CannotSell,
-        health.stuck().iter().map(ToString::to_string).collect(),
-    );
+    add(CannotSell, health.stuck().iter().map(ToString::to_string).collect());
     for (kind, service, command) in [
         (PaymentsUnreachable, Service::Payments, "payments check"),
         (MailUnreachable, Service::Mail, "mail check"),
     ] {
         if !health.reaches(service) {
-            let cause =
-                format!("this node cannot reach {service}: run `usher {command}` on its host");
+            let cause = format!("this node cannot reach {service}: run `usher {command}` on its host");
             add(kind, vec![cause]);
         }
     }
     add(Clock, clock_warnings(admin));
-    add(
-        ReplicaDiffers,
-        groups.iter().filter_map(state_warning).collect(),
-    );
+    add(ReplicaDiffers, groups.iter().filter_map(state_warning).collect());
     add(ReplicaMissing, feed_warnings(admin));
     let upgrade = admin.raise.pending().or_else(|| upgrade_warning(admin));
     add(UpgradeUnfinished, Vec::from_iter(upgrade));
@@ -66,10 +59,7 @@ fn disk_alarm(admin: &Admin) -> Option<Alarm> {
         } else {
             AlarmKind::DiskFull
         };
-        return Some(Alarm::new(
-            kind,
-            format!("free disk space is {level}{left}"),
-        ));
+        return Some(Alarm::new(kind, format!("free disk space is {level}{left}")));
     }
     if let Some(error) = space.check_error() {
         let why = format!("the free disk space cannot be read ({error})");
@@ -79,9 +69,7 @@ fn disk_alarm(admin: &Admin) -> Option<Alarm> {
     let reserve = capacity.reserve(admin.config.health.keep_free_mib << 20);
     (capacity.free < reserve.saturating_mul(LOW_DISK_RESERVES)).then(|| {
         let (free, reserve) = (capacity.free >> 20, reserve >> 20);
-        let cause = format!(
-            "{free} MB of disk space are left, and this node stops taking orders at {reserve} MB"
-        );
+        let cause = format!("{free} MB of disk space are left, and this node stops taking orders at {reserve} MB");
         Alarm::new(AlarmKind::DiskLow, cause)
     })
 }
@@ -94,9 +82,7 @@ fn clock_warnings(admin: &Admin) -> Vec<String> {
     for (peer, clock) in health.clocks() {
         if clock.is_further_than(admin.config.health.clock_warn_ms) {
             let ahead_ms = clock.ahead_ms;
-            warnings.push(format!(
-                "the clock of node {peer} is {ahead_ms} ms ahead of this one's"
-            ));
+            warnings.push(format!("the clock of node {peer} is {ahead_ms} ms ahead of this one's"));
         }
     }
     for group in admin.node.groups() {
@@ -114,10 +100,7 @@ fn clock_warnings(admin: &Admin) -> Vec<String> {
 fn feed_warnings(admin: &Admin) -> Vec<String> {
     let mut warnings = Vec::new();
     for group in admin.node.groups() {
-        let missing = admin
-            .node
-            .feed(group)
-            .map_or(0, |feed| feed.status().missing);
+        let missing = admin.node.feed(group).map_or(0, |feed| feed.status().missing);
         if missing > 0 {
             warnings.push(format!(
                 "the feed of group {group} is still fetching {missing} facts: keep the disks of the other nodes until then"
@@ -160,9 +143,7 @@ fn state_warning(status: &GroupStatus) -> Option<String> {
         ..
     }) = halt
     {
-        return Some(format!(
-            "group {group} has halted at entry {index}: {reason}"
-        ));
+        return Some(format!("group {group} has halted at entry {index}: {reason}"));
     }
     let index = status.differed_at?;
     Some(match halt.and_then(|halt| halt.quarantine) {

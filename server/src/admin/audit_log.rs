@@ -65,10 +65,7 @@ pub struct AuditRecordView {
     pub request: String,
 }
 
-pub(super) async fn show(
-    State(admin): State<Arc<Admin>>,
-    Query(query): Query<AuditLogQuery>,
-) -> Response {
+pub(super) async fn show(State(admin): State<Arc<Admin>>, Query(query): Query<AuditLogQuery>) -> Response {
     let feed = admin.node.feed(SYSTEM_GROUP);
     let page = match &feed {
         Some(feed) => page(&admin.replicas, feed, &query).await,
@@ -77,25 +74,15 @@ pub(super) async fn show(
     match page {
         Ok(view) => Json(view).into_response(),
         Err(_) => {
-            let detail =
-                "this node is still fetching older records; try again, or use another node";
-            problem(
-                StatusCode::SERVICE_UNAVAILABLE,
-                "NOT_READY",
-                detail.to_owned(),
-            )
+            let detail = "this node is still fetching older records; try again, or use another node";
+            problem(StatusCode::SERVICE_UNAVAILABLE, "NOT_READY", detail.to_owned())
         }
     }
 }
 
 /// The state has the newest records, and the feed the earlier ones.
-async fn page(
-    replicas: &Replicas,
-    feed: &Feed,
-    query: &AuditLogQuery,
-) -> Result<AuditLogView, FeedError> {
-    let is_wanted =
-        |record: &&AuditRecord| record.number >= query.from && record.at.0 >= query.since_ms;
+async fn page(replicas: &Replicas, feed: &Feed, query: &AuditLogQuery) -> Result<AuditLogView, FeedError> {
+    let is_wanted = |record: &&AuditRecord| record.number >= query.from && record.at.0 >= query.since_ms;
     let (mut view, earlier_end) = replicas.catalogue.read(|catalogue, _, _| {
         let audit_log = catalogue.audit_log();
         let records = audit_log.records();
@@ -130,9 +117,7 @@ impl AuditRecordView {
         let (by, name, role, key) = match &entry.actor {
             Actor::Unproven => ("unproven", String::new(), "", None),
             Actor::Certificate { name, role } => ("certificate", name.clone(), role.as_str(), None),
-            Actor::Key { id, name, role } => {
-                ("key", name.clone(), role.as_str(), Some(id.to_string()))
-            }
+            Actor::Key { id, name, role } => ("key", name.clone(), role.as_str(), Some(id.to_string())),
             Actor::Person { id, role } => ("person", catalogue::text::id(*id), role.as_str(), None),
             Actor::CommandLine => ("command line", String::new(), "", None),
             Actor::Cluster => ("cluster", String::new(), "", None),

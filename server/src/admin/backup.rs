@@ -107,10 +107,7 @@ pub(super) const ROUTES: &[Route<Arc<Backups>>] = &[
     access::write(Method::POST, "/admin/backup/violations", || post(report)),
 ];
 
-const fn route(
-    path: &'static str,
-    handler: fn() -> MethodRouter<Arc<Backups>>,
-) -> Route<Arc<Backups>> {
+const fn route(path: &'static str, handler: fn() -> MethodRouter<Arc<Backups>>) -> Route<Arc<Backups>> {
     access::write(Method::GET, path, handler)
 }
 
@@ -132,9 +129,7 @@ async fn marks(State(backups): State<Arc<Backups>>, Query(query): Query<MarksQue
     // Shards that are being added have no data yet.
     let is_used = |group: &u32| *group <= u32::from(shards);
     let lost = node.lost_majorities();
-    let is_lost = |group: u32| {
-        query.lost_shards && group != SYSTEM_GROUP && lost.iter().any(|it| it.group == group)
-    };
+    let is_lost = |group: u32| query.lost_shards && group != SYSTEM_GROUP && lost.iter().any(|it| it.group == group);
     let requests = node.groups().into_iter().filter(is_used).map(|group| {
         let client = client.clone();
         let timeout = if is_lost(group) {
@@ -274,11 +269,7 @@ async fn file(State(backups): State<Arc<Backups>>, Query(query): Query<FileQuery
         let detail = "directory and id: must name a file of the archive or a document".to_owned();
         return problem(StatusCode::BAD_REQUEST, "QUERY_INVALID", detail);
     };
-    let (blobs, key, offset) = (
-        backups.admin.node.blobs(),
-        BlobKey { kind, id },
-        query.offset,
-    );
+    let (blobs, key, offset) = (backups.admin.node.blobs(), BlobKey { kind, id }, query.offset);
     let read = async {
         if offset == 0 {
             blobs.check(key).await?;
@@ -289,14 +280,8 @@ async fn file(State(backups): State<Arc<Backups>>, Query(query): Query<FileQuery
     };
     match read.await {
         Ok(bytes) => octets(Body::from(bytes)),
-        Err(error @ BlobError::Unavailable) => {
-            problem(StatusCode::GONE, "FILE_GONE", error.to_string())
-        }
-        Err(error) => problem(
-            StatusCode::INTERNAL_SERVER_ERROR,
-            "FILE_UNREADABLE",
-            error.to_string(),
-        ),
+        Err(error @ BlobError::Unavailable) => problem(StatusCode::GONE, "FILE_GONE", error.to_string()),
+        Err(error) => problem(StatusCode::INTERNAL_SERVER_ERROR, "FILE_UNREADABLE", error.to_string()),
     }
 }
 
@@ -313,32 +298,19 @@ async fn audit(State(backups): State<Arc<Backups>>, Query(query): Query<AuditQue
     let Some(feed) = backups.admin.node.feed(SYSTEM_GROUP) else {
         return export_error(&ExportError::NoGroup(SYSTEM_GROUP));
     };
-    let gap = feed
-        .gaps()
-        .into_iter()
-        .find(|gap| gap.contains(&query.from));
+    let gap = feed.gaps().into_iter().find(|gap| gap.contains(&query.from));
     let from = gap.map_or(query.from, |gap| gap.end);
     match audit_records::read(&feed, from, query.end, AUDIT_PIECE_RECORDS).await {
         Ok(records) => {
-            let facts = records.into_iter().map(|record| AuditFact {
-                record,
-                event: None,
-            });
+            let facts = records.into_iter().map(|record| AuditFact { record, event: None });
             octets(Body::from(encode_audit_facts(&Vec::from_iter(facts))))
         }
-        Err(error) => problem(
-            StatusCode::SERVICE_UNAVAILABLE,
-            "NOT_READY",
-            error.to_string(),
-        ),
+        Err(error) => problem(StatusCode::SERVICE_UNAVAILABLE, "NOT_READY", error.to_string()),
     }
 }
 
 /// Records the violated invariants of a backup that was just taken. An empty list ends the alarm.
-async fn report(
-    State(backups): State<Arc<Backups>>,
-    Json(violations): Json<Vec<Violation>>,
-) -> Response {
+async fn report(State(backups): State<Arc<Backups>>, Json(violations): Json<Vec<Violation>>) -> Response {
     let shards = 1..=backups.admin.shards();
     if !violations.iter().all(|found| shards.contains(&found.shard)) {
         let detail = "shard: must be one of this node's shards".to_owned();

@@ -20,11 +20,7 @@ use super::backup::{self, Backups};
 use super::{Admin, staff, status};
 
 /// Serves until the future is dropped.
-pub fn serve(
-    admin: Arc<Admin>,
-    listener: TcpListener,
-    token: &str,
-) -> BoxFuture<'static, io::Result<()>> {
+pub fn serve(admin: Arc<Admin>, listener: TcpListener, token: &str) -> BoxFuture<'static, io::Result<()>> {
     // Hashes are compared, so the time of a comparison reveals nothing about the token.
     let expected: [u8; 32] = Sha256::digest(format!("Bearer {token}")).into();
     let routes = backup::ROUTES.iter();

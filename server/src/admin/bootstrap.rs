@@ -74,10 +74,7 @@ async fn was_interrupted(admin: &Admin) -> bool {
         .context
         .backend
         .catch_up(catalogue::backend::SYSTEM, COMMIT_TIMEOUT);
-    has_leader
-        && caught_up.await.is_ok()
-        && admin.shards() == 0
-        && !admin.replicas.catalogue.is_discarded()
+    has_leader && caught_up.await.is_ok() && admin.shards() == 0 && !admin.replicas.catalogue.is_discarded()
 }
 
 async fn spread_leaders(admin: &Admin) -> Result<bool, String> {
@@ -90,10 +87,7 @@ async fn spread_leaders(admin: &Admin) -> Result<bool, String> {
     }
     let replication = placement.replication;
     let groups = balance(&registry, replication, &placement.groups, &BTreeMap::new());
-    let groups = groups
-        .map_err(|error| error.to_string())?
-        .into_iter()
-        .collect();
+    let groups = groups.map_err(|error| error.to_string())?.into_iter().collect();
     let command = CatalogueCommand::SetPlacement {
         expected: placement.version,
         replication,
@@ -109,12 +103,7 @@ async fn spread_leaders(admin: &Admin) -> Result<bool, String> {
     Ok(true)
 }
 
-async fn change(
-    admin: &Admin,
-    action: &str,
-    about: String,
-    command: &CatalogueCommand,
-) -> Result<(), String> {
+async fn change(admin: &Admin, action: &str, about: String, command: &CatalogueCommand) -> Result<(), String> {
     let mut id = [0; 16];
     admin.context.backend.entropy(&mut id);
     let entry = AuditEntry {
@@ -124,10 +113,8 @@ async fn change(
         action: action.to_owned(),
         about,
     };
-    commit(admin, &entry, command)
-        .await
-        .map_err(|error| match error {
-            CommitError::Rejected(rejection) => rejection.to_string(),
-            CommitError::Failed(reason) => reason,
-        })
+    commit(admin, &entry, command).await.map_err(|error| match error {
+        CommitError::Rejected(rejection) => rejection.to_string(),
+        CommitError::Failed(reason) => reason,
+    })
 }

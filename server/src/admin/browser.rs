@@ -50,11 +50,7 @@ pub(super) async fn refuse_other_origins(
         Ok(()) => next.run(request).await,
         Err(reason) => {
             tracing::warn!(reason, "request refused at the operators' listener");
-            let code = Code::new(
-                StatusCode::FORBIDDEN,
-                "ORIGIN_FOREIGN",
-                "Not the listener's own page",
-            );
+            let code = Code::new(StatusCode::FORBIDDEN, "ORIGIN_FOREIGN", "Not the listener's own page");
             Problem::new(code, reason).render(&api.request_id(request.headers()))
         }
     }
@@ -82,21 +78,14 @@ fn check(request: &Request, names: &HostNames, has_tls: bool) -> Result<(), Stri
     match single(headers, "sec-fetch-site")? {
         None | Some("same-origin" | "none") => Ok(()),
         Some(_) if is_link_to_page(request) => Ok(()),
-        Some(site) => Err(format!(
-            "requests from other pages ({site}) are not allowed"
-        )),
+        Some(site) => Err(format!("requests from other pages ({site}) are not allowed")),
     }
 }
 
 /// A link on another site may open the page: that changes nothing, and the other site cannot read the
 /// response.
 fn is_link_to_page(request: &Request) -> bool {
-    let has = |name, word: &str| {
-        request
-            .headers()
-            .get(name)
-            .is_some_and(|value| value == word)
-    };
+    let has = |name, word: &str| request.headers().get(name).is_some_and(|value| value == word);
     request.method() == Method::GET
         && request.uri().path() == "/"
         && has("sec-fetch-mode", "navigate")
@@ -126,9 +115,7 @@ fn without_port(host: &str) -> &str {
 
 /// IP addresses are allowed: no DNS server can redirect them.
 fn is_address(host: &str) -> bool {
-    let ipv6 = host
-        .strip_prefix('[')
-        .and_then(|rest| rest.strip_suffix(']'));
+    let ipv6 = host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
     match ipv6 {
         Some(ipv6) => ipv6.parse::<Ipv6Addr>().is_ok(),
         None => host.parse::<std::net::Ipv4Addr>().is_ok(),
@@ -143,9 +130,9 @@ mod tests {
 
     fn send(method: &str, path: &str, headers: &[(&str, &str)]) -> Result<(), String> {
         let request = Request::builder().method(method).uri(path);
-        let request = headers.iter().fold(request, |request, (name, value)| {
-            request.header(*name, *value)
-        });
+        let request = headers
+            .iter()
+            .fold(request, |request, (name, value)| request.header(*name, *value));
         let request = request.body(Body::empty()).expect("a request");
         let names = HostNames::new(["ops.example".to_owned()]);
         check(&request, &names, false)
@@ -166,11 +153,7 @@ mod tests {
             "ops.example:8091",
             "OPS.example.",
         ] {
-            assert_eq!(
-                send("POST", "/admin/init", &[("host", host)]),
-                Ok(()),
-                "{host}"
-            );
+            assert_eq!(send("POST", "/admin/init", &[("host", host)]), Ok(()), "{host}");
         }
         assert_eq!(send("GET", "/admin/status", &[]), Ok(()));
     }
@@ -188,10 +171,7 @@ mod tests {
             "ops.example.evil",
         ] {
             for method in ["GET", "POST"] {
-                assert!(
-                    send(method, "/admin/status", &[("host", host)]).is_err(),
-                    "{host}"
-                );
+                assert!(send(method, "/admin/status", &[("host", host)]).is_err(), "{host}");
             }
         }
         let both = [OWN, ("host", "evil.example")];
@@ -214,10 +194,7 @@ mod tests {
             assert!(from(foreign).is_err(), "{foreign}");
         }
         let from_site = |site| send("GET", "/admin/live", &[OWN, ("sec-fetch-site", site)]);
-        assert_eq!(
-            (from_site("same-origin"), from_site("none")),
-            (Ok(()), Ok(()))
-        );
+        assert_eq!((from_site("same-origin"), from_site("none")), (Ok(()), Ok(())));
         for site in ["cross-site", "same-site", "whatever"] {
             assert!(from_site(site).is_err(), "{site}");
         }

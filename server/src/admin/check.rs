@@ -113,15 +113,8 @@ pub(super) async fn trust(
     // After a timeout, the commit below fails if the system group is still halted here.
     let _ = tokio::time::timeout(COMMIT_TIMEOUT, resumed).await;
     let entry = identity.audit_entry("replica.trust", format!("node {node} in group {group}"));
-    if commit(&admin, &entry, &CatalogueCommand::AddAuditEntry)
-        .await
-        .is_err()
-    {
-        tracing::warn!(
-            group,
-            node,
-            "the audit log may lack the choice of a replica"
-        );
+    if commit(&admin, &entry, &CatalogueCommand::AddAuditEntry).await.is_err() {
+        tracing::warn!(group, node, "the audit log may lack the choice of a replica");
     }
     Json(request).into_response()
 }

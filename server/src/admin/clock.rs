@@ -49,16 +49,11 @@ pub(super) async fn reset(
         let detail = format!("group: must be 0 to {}", admin.shards());
         return problem(StatusCode::NOT_FOUND, "GROUP_UNKNOWN", detail);
     }
-    let refused =
-        |why: CatalogueRejection| problem(StatusCode::CONFLICT, "REFUSED", why.to_string());
+    let refused = |why: CatalogueRejection| problem(StatusCode::CONFLICT, "REFUSED", why.to_string());
     if !options.dry_run {
         // An added shard would refuse the command after its leader's stamps have gone back.
         if let Some(shard) = groups.iter().find(|it| !admin.raise.has_reached(**it)) {
-            return problem(
-                StatusCode::SERVICE_UNAVAILABLE,
-                "NOT_READY",
-                shard_waits(*shard),
-            );
+            return problem(StatusCode::SERVICE_UNAVAILABLE, "NOT_READY", shard_waits(*shard));
         }
         let entry = identity.audit_entry("clock.reset", format!("groups {groups:?}"));
         if let Err(error) = commit(&admin, &entry, &CatalogueCommand::AddAuditEntry).await {

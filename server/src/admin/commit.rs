@@ -22,24 +22,15 @@ pub(super) enum CommitError {
 
 impl CommitError {
     /// The response to the operator; `rejected` makes it for a rejection.
-    pub(super) fn response(
-        self,
-        rejected: impl FnOnce(CatalogueRejection) -> Response,
-    ) -> Response {
+    pub(super) fn response(self, rejected: impl FnOnce(CatalogueRejection) -> Response) -> Response {
         match self {
             Self::Rejected(rejection) => rejected(rejection),
-            Self::Failed(detail) => {
-                problem(StatusCode::SERVICE_UNAVAILABLE, "NOT_COMMITTED", detail)
-            }
+            Self::Failed(detail) => problem(StatusCode::SERVICE_UNAVAILABLE, "NOT_COMMITTED", detail),
         }
     }
 }
 
-pub(super) async fn commit(
-    admin: &Admin,
-    entry: &AuditEntry,
-    command: &CatalogueCommand,
-) -> Result<(), CommitError> {
+pub(super) async fn commit(admin: &Admin, entry: &AuditEntry, command: &CatalogueCommand) -> Result<(), CommitError> {
     let replica = &admin.replicas.catalogue;
     match replica.read(|catalogue, _, _| catalogue.check_version(command)) {
         Ok(()) => {}
@@ -50,8 +41,8 @@ pub(super) async fn commit(
     let bytes = catalogue::codec::encode_audited(Some(entry), command);
     let client = admin.node.client();
     let committed = client.propose(SYSTEM_GROUP, bytes, COMMIT_TIMEOUT).await;
-    let committed = committed
-        .map_err(|error| CommitError::Failed(format!("{error}; repeating the request is safe")))?;
+    let committed =
+        committed.map_err(|error| CommitError::Failed(format!("{error}; repeating the request is safe")))?;
     // The operator's next request to this node should see the change, which the leader may have applied
     // earlier.
     let applied = client.wait_applied(SYSTEM_GROUP, committed.index, APPLY_TIMEOUT);

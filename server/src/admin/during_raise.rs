@@ -26,11 +26,7 @@ const CHANGES: [&str; 11] = [
     "/admin/version",
 ];
 
-pub(super) async fn refuse(
-    State(admin): State<Arc<Admin>>,
-    request: Request,
-    next: Next,
-) -> Response {
+pub(super) async fn refuse(State(admin): State<Arc<Admin>>, request: Request, next: Next) -> Response {
     let path = request.uri().path();
     let is_export = path.starts_with("/admin/record");
     let is_answered = match *request.method() {

@@ -28,12 +28,7 @@ pub(super) async fn restore(
     change(&admin, &identity, &id, Action::Restore).await
 }
 
-async fn change(
-    admin: &Admin,
-    identity: &Identity,
-    id: &str,
-    action: Action,
-) -> Result<Json<ArchiveView>, Problem> {
+async fn change(admin: &Admin, identity: &Identity, id: &str, action: Action) -> Result<Json<ArchiveView>, Problem> {
     let entry = |action: &str, about: String| identity.audit_entry(action, about);
     let view = carry_out(&admin.context, parse_event_id(id)?, action, entry);
     view.await.map(Json)

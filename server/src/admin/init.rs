@@ -27,10 +27,7 @@ const SHARDS_TIMEOUT: Duration = Duration::from_secs(5);
 /// Includes the first election of the system group.
 const COMMIT_TIMEOUT: Duration = Duration::from_secs(15);
 
-pub(super) async fn init(
-    State(admin): State<Arc<Admin>>,
-    Extension(identity): Extension<Identity>,
-) -> Response {
+pub(super) async fn init(State(admin): State<Arc<Admin>>, Extension(identity): Extension<Identity>) -> Response {
     let not_initialized = |detail: String| problem(StatusCode::CONFLICT, "NOT_INITIALIZED", detail);
     if admin.config.joins() {
         let detail = "this node was started to join an existing cluster; run `usher init` on a \
@@ -58,9 +55,7 @@ pub(super) async fn init(
             Json(serde_json::json!({ "shards": shards, "version": version })).into_response()
         }
         Err(CommitError::Rejected(rejection)) => not_initialized(rejection.to_string()),
-        Err(CommitError::Failed(error)) => {
-            problem(StatusCode::SERVICE_UNAVAILABLE, "NO_LEADER", error)
-        }
+        Err(CommitError::Failed(error)) => problem(StatusCode::SERVICE_UNAVAILABLE, "NO_LEADER", error),
     }
 }
 

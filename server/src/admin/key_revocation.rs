@@ -70,11 +70,7 @@ pub(super) async fn revoke(
 }
 
 /// After a failure, a repetition revokes the remaining scanners.
-async fn revoke_with_scanners(
-    admin: &Admin,
-    identity: &Identity,
-    key: KeyId,
-) -> Result<RevocationView, CommitError> {
+async fn revoke_with_scanners(admin: &Admin, identity: &Identity, key: KeyId) -> Result<RevocationView, CommitError> {
     let context = &admin.context;
     let at = context.backend.now();
     let entry = identity.audit_entry("key.revoke", key.to_string());
@@ -100,8 +96,7 @@ async fn revoke_with_scanners(
         let valid = keys.filter(|(id, it)| *id != key && it.is_valid_at(at));
         valid.map(|(id, it)| (id, it.clone())).collect()
     });
-    let is_of_holder =
-        |(id, it): &(KeyId, KeyRecord)| has_own_house(it) && holder(*id, it) == person;
+    let is_of_holder = |(id, it): &(KeyId, KeyRecord)| has_own_house(it) && holder(*id, it) == person;
     let was_last = !others.iter().any(is_of_holder);
     let of_houses = houses.iter();
     let of_houses = of_houses.flat_map(|house| context.backend.gate_keys(*house));
@@ -112,8 +107,7 @@ async fn revoke_with_scanners(
             name: scanner.name,
         };
         // A key that has invited a member is a member itself.
-        let is_unattributed =
-            scanner.set_up_by_key.is_none() && scanner.set_up_by.is_none_or(|by| by == person);
+        let is_unattributed = scanner.set_up_by_key.is_none() && scanner.set_up_by.is_none_or(|by| by == person);
         let is_in_reach = match (record.role, record.event) {
             (KeyRole::Gate | KeyRole::ReadOnly, _) => false,
             (_, Some(event)) => scanner.event == Some(event),
@@ -150,11 +144,7 @@ fn webhooks_of(context: &Context, key: KeyId) -> Vec<SetupView> {
     views.collect()
 }
 
-fn other_members(
-    context: &Context,
-    houses: &BTreeSet<HouseId>,
-    founder: BuyerId,
-) -> Vec<RemainingMemberView> {
+fn other_members(context: &Context, houses: &BTreeSet<HouseId>, founder: BuyerId) -> Vec<RemainingMemberView> {
     let mut views = Vec::new();
     for &house in houses {
         let members = member_addresses(context, house).into_iter();

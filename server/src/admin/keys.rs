@@ -112,10 +112,7 @@ pub(super) async fn create(
         Some(Some(event)) => Some(event),
         Some(None) => return invalid("event", "is not the id of an event"),
     };
-    if !request
-        .expires_in_s
-        .is_none_or(|s| (1..=EXPIRY_S_MAX).contains(&s))
-    {
+    if !request.expires_in_s.is_none_or(|s| (1..=EXPIRY_S_MAX).contains(&s)) {
         return invalid("expires_in_s", "must be from one second to ten years");
     }
     let house = match request.house.as_deref().map(catalogue::text::parse_id) {
@@ -143,10 +140,7 @@ pub(super) async fn create(
         let old = admin.context.backend.api_key(replaces?)?;
         Some(old.expires_at?.since_ms(old.created_at))
     };
-    let lifetime_ms = request
-        .expires_in_s
-        .map(|s| s * 1_000)
-        .or_else(inherited_ms);
+    let lifetime_ms = request.expires_in_s.map(|s| s * 1_000).or_else(inherited_ms);
     let created_at = admin.context.backend.now();
     let record = KeyRecord {
         role,
@@ -178,12 +172,7 @@ pub(super) async fn create(
     }
 }
 
-fn refuse_successor(
-    context: &Context,
-    id: KeyId,
-    replaced: KeyId,
-    record: &KeyRecord,
-) -> Option<Response> {
+fn refuse_successor(context: &Context, id: KeyId, replaced: KeyId, record: &KeyRecord) -> Option<Response> {
     let Some(old) = context.backend.api_key(replaced) else {
         let detail = "replaces: no such key; see `usher key list`".to_owned();
         return Some(problem(StatusCode::NOT_FOUND, "KEY_UNKNOWN", detail));
@@ -230,13 +219,8 @@ fn refuse_used_name(context: &Context, id: KeyId, record: &KeyRecord) -> Option<
         Some(earlier) => {
             format!("--replaces {earlier} to rotate that key, or --house ID to act for a house")
         }
-        None if record.role == KeyRole::Organizer
-            && houses::existing(context).contains_key(&house) =>
-        {
-            format!(
-                "--house {} to act for that key's house",
-                catalogue::text::id(house.0)
-            )
+        None if record.role == KeyRole::Organizer && houses::existing(context).contains_key(&house) => {
+            format!("--house {} to act for that key's house", catalogue::text::id(house.0))
         }
         None => return None,
     };
@@ -260,10 +244,7 @@ fn describe(key: KeyId, record: &KeyRecord, replaces: Option<KeyId>) -> String {
         format!(" until {}", catalogue::text::time(expires_at))
     });
     let replaces = replaces.map_or(String::new(), |key| format!(", replaces {key}"));
-    format!(
-        "{key} {role} {:?}{event}{house}{until}{replaces}",
-        record.name
-    )
+    format!("{key} {role} {:?}{event}{house}{until}{replaces}", record.name)
 }
 
 pub(super) fn refusal(error: CommitError) -> Response {

@@ -43,21 +43,14 @@ pub struct LossView {
 impl LossesView {
     pub fn new(losses: &Losses, is_closed: bool) -> Self {
         let items = losses.items.iter();
-        let (lost, others): (Vec<_>, Vec<_>) =
-            items.partition(|it| matches!(it.kind, LossKind::LostPayment { .. }));
+        let (lost, others): (Vec<_>, Vec<_>) = items.partition(|it| matches!(it.kind, LossKind::LostPayment { .. }));
         let unread = losses.unread_accounts.iter();
         Self {
             payments: lost.into_iter().map(LossView::new).collect(),
             others: others.into_iter().map(LossView::new).collect(),
             decisions: losses.decisions.iter().map(question).collect(),
-            cancelled_events: losses
-                .cancelled_events
-                .iter()
-                .map(|it| text::id(it.0))
-                .collect(),
-            unread_accounts: unread
-                .map(|it| (it.name.clone(), reason(&it.cause)))
-                .collect(),
+            cancelled_events: losses.cancelled_events.iter().map(|it| text::id(it.0)).collect(),
+            unread_accounts: unread.map(|it| (it.name.clone(), reason(&it.cause))).collect(),
             is_complete: !losses.has_unreachable_account(),
             is_reading: losses.is_reading,
             are_held: is_closed,
@@ -71,9 +64,7 @@ impl LossView {
             LossKind::ContinuedPayment => "in progress at the backup; the buyer gets the tickets",
             LossKind::LostPayment { .. } => "the order is lost; the money goes back",
             LossKind::Refund { tickets } if tickets.is_empty() => "refunded after the backup",
-            LossKind::Refund { tickets } => {
-                &format!("refunded after the backup; void: {}", tickets.join(", "))
-            }
+            LossKind::Refund { tickets } => &format!("refunded after the backup; void: {}", tickets.join(", ")),
             LossKind::FailedRefund => "a refund has failed after the backup",
             LossKind::Chargeback => "charged back after the backup",
         };
@@ -105,8 +96,6 @@ fn reason(cause: &UnreadCause) -> String {
         UnreadCause::Unused(why) => format!(
             "{why}. It was skipped, or no house had used it at the time of the backup. Reconcile again with --admin when it answers"
         ),
-        UnreadCause::Delayed => {
-            "its settlement reports come later, and its refunds wait until then".to_owned()
-        }
+        UnreadCause::Delayed => "its settlement reports come later, and its refunds wait until then".to_owned(),
     }
 }

@@ -15,15 +15,10 @@ pub(super) fn of(admin: &Admin) -> Vec<Alarm> {
     let (health, client) = (admin.node.health(), admin.node.client());
     let connectivity = health.connectivity();
     let mut warnings = Vec::new();
-    for member in connectivity
-        .members
-        .values()
-        .filter(|it| it.node != node_id::LOST)
-    {
+    for member in connectivity.members.values().filter(|it| it.node != node_id::LOST) {
         let node = member.node;
         // A replacement needs a majority of the node's groups.
-        let is_replaceable =
-            !connectivity.is_cut_off && !lost.iter().any(|it| it.missing.contains(&node));
+        let is_replaceable = !connectivity.is_cut_off && !lost.iter().any(|it| it.missing.contains(&node));
         warnings.extend(client.origin_conflict(node));
         match member.problem {
             Some(LinkProblem::Down(_)) if is_replaceable => warnings.push(format!(
@@ -99,9 +94,7 @@ fn successor(admin: &Admin) -> Option<u64> {
         let own = registry
             .node(admin.config.node_id)
             .filter(|own| own.state == NodeState::Leaving)?;
-        let mut others = registry
-            .nodes()
-            .filter(|(_, other)| other.state != NodeState::Leaving);
+        let mut others = registry.nodes().filter(|(_, other)| other.state != NodeState::Leaving);
         others.find_map(|(node, other)| (other.peer == own.peer).then_some(node))
     })
 }

@@ -69,16 +69,12 @@ pub use self::key_revocation::{RemainingMemberView, RevocationView, SetupView};
 pub use self::keys::{KeyRequest, KeyView};
 pub use self::losses_view::{LossView, LossesView};
 pub use self::members::{
-    AddRequest, AddShardsRequest, BlockedView, ChangeView, GroupPlacementView, MembersView,
-    NodeView, RebalanceRequest,
+    AddRequest, AddShardsRequest, BlockedView, ChangeView, GroupPlacementView, MembersView, NodeView, RebalanceRequest,
 };
 pub use self::payments::{
-    AttemptId, AttemptView, AttemptsView, ForeignFee, ProviderPageView, ProviderPaymentView,
-    SettlementView,
+    AttemptId, AttemptView, AttemptsView, ForeignFee, ProviderPageView, ProviderPaymentView, SettlementView,
 };
-pub use self::postings::{
-    PostedOrderView, PostedSuspensionView, PostingView, PostingsView, StatedTaxView,
-};
+pub use self::postings::{PostedOrderView, PostedSuspensionView, PostingView, PostingsView, StatedTaxView};
 pub use self::reconciliation::{ReconcileOptions, ReconciliationSkipView};
 pub use self::repair::{RepairPlanView, RepairRequest, RepairView};
 pub use self::scrub::ScrubView;
@@ -128,9 +124,7 @@ const ROUTES: &[Route<Arc<Admin>>] = &[
     read("/admin/payments", || get(payments::attempts)),
     read("/admin/payments/provider", || get(payments::provider)),
     read("/admin/payments/test-orders", || get(payments::test_orders)),
-    write(Method::POST, "/admin/payments/decide", || {
-        post(suspensions::decide)
-    }),
+    write(Method::POST, "/admin/payments/decide", || post(suspensions::decide)),
     read("/admin/postings", || get(postings::list)),
     read("/admin/members", || get(members::show)),
     read("/admin/version", || get(version::show)),
@@ -144,51 +138,33 @@ const ROUTES: &[Route<Arc<Admin>>] = &[
     read("/admin/erased", || get(staff::erased)),
     write(Method::POST, "/admin/init", || post(init::init)),
     write(Method::POST, "/admin/members", || post(members::add)),
-    write(Method::DELETE, "/admin/members/{node}", || {
-        delete(members::remove)
-    }),
-    write(Method::POST, "/admin/members/{node}/drain", || {
-        post(members::drain)
-    }),
-    write(Method::POST, "/admin/members/{node}/undrain", || {
-        post(members::undrain)
-    }),
+    write(Method::DELETE, "/admin/members/{node}", || delete(members::remove)),
+    write(Method::POST, "/admin/members/{node}/drain", || post(members::drain)),
+    write(Method::POST, "/admin/members/{node}/undrain", || post(members::undrain)),
     write(Method::POST, "/admin/members/{node}/address", || {
         post(members::set_address)
     }),
-    write(Method::POST, "/admin/rebalance", || {
-        post(members::rebalance)
-    }),
+    write(Method::POST, "/admin/rebalance", || post(members::rebalance)),
     write(Method::POST, "/admin/shards", || post(members::add_shards)),
     read("/admin/repair", || get(repair::show)),
     write(Method::POST, "/admin/repair", || post(repair::begin)),
-    write(Method::POST, "/admin/move-leader", || {
-        post(members::move_leader)
-    }),
+    write(Method::POST, "/admin/move-leader", || post(members::move_leader)),
     write(Method::POST, "/admin/reset-clock", || post(clock::reset)),
     read("/admin/scrub", || get(scrub::show)),
     write(Method::POST, "/admin/scrub", || post(scrub::start)),
     write(Method::POST, "/admin/check", || post(check::check)),
     write(Method::POST, "/admin/trust-replica", || post(check::trust)),
     write(Method::POST, "/admin/skip-entry", || post(skip_entry::skip)),
-    write(Method::POST, "/admin/reconcile", || {
-        post(reconciliation::reconcile)
-    }),
+    write(Method::POST, "/admin/reconcile", || post(reconciliation::reconcile)),
     write(Method::POST, "/admin/skip-reconciliation", || {
         post(reconciliation::skip)
     }),
     write(Method::POST, "/admin/keys", || post(keys::create)),
     write(Method::POST, "/admin/gate/setups", || post(gate::set_up)),
-    write(Method::POST, "/admin/events/{id}/archive", || {
-        post(events::archive)
-    }),
-    write(Method::POST, "/admin/events/{id}/restore", || {
-        post(events::restore)
-    }),
+    write(Method::POST, "/admin/events/{id}/archive", || post(events::archive)),
+    write(Method::POST, "/admin/events/{id}/restore", || post(events::restore)),
     write(Method::POST, "/admin/staff", || post(staff::change)),
-    write(Method::DELETE, "/admin/keys/{id}", || {
-        delete(key_revocation::revoke)
-    }),
+    write(Method::DELETE, "/admin/keys/{id}", || delete(key_revocation::revoke)),
 ];
 
 /// Method, path and needed permission of every route, for tests.
@@ -210,9 +186,7 @@ pub fn router(admin: Admin) -> Router {
         .merge(backup::router(admin.clone()))
         .merge(record::router(admin.clone()));
     #[cfg(not(madsim))]
-    let router = router
-        .merge(debug::router(&admin))
-        .merge(page::router(admin.clone()));
+    let router = router.merge(debug::router(&admin)).merge(page::router(admin.clone()));
     let router = router.layer(from_fn_with_state(admin, during_raise::refuse));
     with_checks(router, &config, api)
 }
@@ -221,14 +195,8 @@ pub fn router(admin: Admin) -> Router {
 pub(crate) fn with_checks(router: Router, config: &Config, api: AppState) -> Router {
     let names = HostNames::new(config.admin_host_names());
     router
-        .layer(from_fn_with_state(
-            (config.role, api.clone()),
-            roles::refuse,
-        ))
-        .layer(from_fn_with_state(
-            (names, api.clone()),
-            refuse_other_origins,
-        ))
+        .layer(from_fn_with_state((config.role, api.clone()), roles::refuse))
+        .layer(from_fn_with_state((names, api.clone()), refuse_other_origins))
         // Probes and metrics are public, like on the public listener.
         .merge(api::admin_router(api))
 }

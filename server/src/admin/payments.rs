@@ -143,10 +143,7 @@ fn fee_view(Fee { amount, currency }: Fee) -> ForeignFee {
     }
 }
 
-pub(super) async fn provider(
-    State(admin): State<Arc<Admin>>,
-    Query(query): Query<ProviderQuery>,
-) -> Response {
+pub(super) async fn provider(State(admin): State<Arc<Admin>>, Query(query): Query<ProviderQuery>) -> Response {
     // The cursor of a named account begins like its references.
     let cursor = PaymentRef::from(query.after.unwrap_or_default());
     let (name, after) = (cursor.account(), cursor.id());
@@ -225,10 +222,7 @@ pub(super) struct AttemptsQuery {
     after: Option<String>,
 }
 
-pub(super) async fn attempts(
-    State(admin): State<Arc<Admin>>,
-    Query(query): Query<AttemptsQuery>,
-) -> Response {
+pub(super) async fn attempts(State(admin): State<Arc<Admin>>, Query(query): Query<AttemptsQuery>) -> Response {
     let Some(replica) = admin.replicas.ledgers.get(ShardId(query.group)) else {
         let detail = "group: must be one of this node's shards".to_owned();
         return problem(StatusCode::NOT_FOUND, "GROUP_UNKNOWN", detail);

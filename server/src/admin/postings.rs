@@ -110,10 +110,7 @@ pub(super) struct PostingsQuery {
     tax: bool,
 }
 
-pub(super) async fn list(
-    State(admin): State<Arc<Admin>>,
-    Query(query): Query<PostingsQuery>,
-) -> Response {
+pub(super) async fn list(State(admin): State<Arc<Admin>>, Query(query): Query<PostingsQuery>) -> Response {
     let Some(replica) = admin.replicas.ledgers.get(ShardId(query.group)) else {
         let detail = "group: must be one of this node's shards".to_owned();
         return problem(StatusCode::NOT_FOUND, "GROUP_UNKNOWN", detail);
@@ -128,14 +125,10 @@ pub(super) async fn list(
         let Some(archived) = find_archived(&admin, event) else {
             return not_archived();
         };
-        let opened = admin
-            .context
-            .in_archive(&archived)
-            .await
-            .and_then(|archive| {
-                let slice = archive.read(ShardId(query.group), |slice, _| slice.clone())?;
-                Ok((archive, Some(slice)))
-            });
+        let opened = admin.context.in_archive(&archived).await.and_then(|archive| {
+            let slice = archive.read(ShardId(query.group), |slice, _| slice.clone())?;
+            Ok((archive, Some(slice)))
+        });
         (api, slice) = match opened {
             Ok(opened) => opened,
             Err(problem) => return problem.into_response(),
@@ -148,17 +141,14 @@ pub(super) async fn list(
         let more = page.len() > ORDERS_MAX;
         page.truncate(ORDERS_MAX);
         let events: BTreeSet<EventId> = page.iter().map(|order| order.event).collect();
-        let name =
-            |event: EventId| Some((text::id(event.0), api.backend.event(event)?.name.clone()));
+        let name = |event: EventId| Some((text::id(event.0), api.backend.event(event)?.name.clone()));
         let mut orders = Vec::with_capacity(page.len());
         for order in &page {
             let mut view = order_view(&ledger, order);
             if query.tax {
                 let stated = back_office::tax::of_documents(&api, order)?.into_iter();
-                view.tax.extend(stated.map(|(at, amount)| StatedTaxView {
-                    at_ms: at.0,
-                    amount,
-                }));
+                view.tax
+                    .extend(stated.map(|(at, amount)| StatedTaxView { at_ms: at.0, amount }));
             }
             orders.push(view);
         }
@@ -184,11 +174,7 @@ fn order_view(ledger: &Ledger, order: &Order) -> PostedOrderView {
         reference: online.map(|it| it.reference.clone()).unwrap_or_default(),
         opened_s: order.opened_s.seconds(),
         postings: ledger.postings(order).iter().map(posting_view).collect(),
-        suspensions: ledger
-            .suspensions_of(order.id)
-            .iter()
-            .map(suspension_view)
-            .collect(),
+        suspensions: ledger.suspensions_of(order.id).iter().map(suspension_view).collect(),
         tax: Vec::new(),
     }
 }

@@ -72,8 +72,7 @@ impl Record {
     }
 
     async fn respond<T: Serialize + Send + 'static>(&self, view: T) -> Result<Response, Problem> {
-        let write =
-            move |_: &record::Reader| Ok(serde_json::to_vec(&view).expect("rows are plain data"));
+        let write = move |_: &record::Reader| Ok(serde_json::to_vec(&view).expect("rows are plain data"));
         let body = self.reader.run(write).await?;
         Ok(([(header::CONTENT_TYPE, "application/json")], body).into_response())
     }
@@ -92,10 +91,7 @@ async fn start(State(state): State<Arc<Record>>) -> Result<Response, Problem> {
     state.respond(start.await?).await
 }
 
-async fn copy(
-    State(state): State<Arc<Record>>,
-    Query(query): Query<RecordQuery>,
-) -> Result<Response, Problem> {
+async fn copy(State(state): State<Arc<Record>>, Query(query): Query<RecordQuery>) -> Result<Response, Problem> {
     state.context_for(&query).await?;
     let shared = state.clone();
     let layout_of = move |shard| shared.layout_of(shard);
@@ -103,10 +99,7 @@ async fn copy(
     state.respond(part).await
 }
 
-async fn changes(
-    State(state): State<Arc<Record>>,
-    Query(query): Query<RecordQuery>,
-) -> Result<Response, Problem> {
+async fn changes(State(state): State<Arc<Record>>, Query(query): Query<RecordQuery>) -> Result<Response, Problem> {
     let context = state.context_for(&query).await?;
     let cursor = record::own_cursor(context, &query.cursor)?;
     let changes = record::changes(context, &cursor).await?;
@@ -118,10 +111,7 @@ async fn changes(
     state.respond(view).await
 }
 
-async fn sections(
-    State(state): State<Arc<Record>>,
-    Query(query): Query<RecordQuery>,
-) -> Result<Response, Problem> {
+async fn sections(State(state): State<Arc<Record>>, Query(query): Query<RecordQuery>) -> Result<Response, Problem> {
     state.context_for(&query).await?;
     let event = text::parse_event(&query.event);
     let event = event.ok_or_else(|| Problem::field("event", "must be the id of an event"))?;
@@ -130,19 +120,13 @@ async fn sections(
     state.respond(page).await
 }
 
-async fn buckets(
-    State(state): State<Arc<Record>>,
-    Query(query): Query<RecordQuery>,
-) -> Result<Response, Problem> {
+async fn buckets(State(state): State<Arc<Record>>, Query(query): Query<RecordQuery>) -> Result<Response, Problem> {
     state.context_for(&query).await?;
     let buckets = back_office::record::people::buckets(&state.reader).await?;
     state.respond(buckets).await
 }
 
-async fn people(
-    State(state): State<Arc<Record>>,
-    Query(query): Query<RecordQuery>,
-) -> Result<Response, Problem> {
+async fn people(State(state): State<Arc<Record>>, Query(query): Query<RecordQuery>) -> Result<Response, Problem> {
     state.context_for(&query).await?;
     let numbers = query.numbers()?;
     let (most, count) = (Bucket::REQUESTED_MAX, Bucket::COUNT);

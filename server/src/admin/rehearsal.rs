@@ -16,8 +16,6 @@ pub(super) async fn original(
     rehearsal::original(&admin.context, &name).await.map(Json)
 }
 
-pub(super) async fn queues(
-    State(admin): State<Arc<Admin>>,
-) -> Result<Json<Vec<BusyQueue>>, Problem> {
+pub(super) async fn queues(State(admin): State<Arc<Admin>>) -> Result<Json<Vec<BusyQueue>>, Problem> {
     rehearsal::busy_queues(&admin.context).map(Json)
 }

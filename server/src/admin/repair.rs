@@ -73,11 +73,7 @@ pub(super) struct RepairOptions {
 
 pub(super) async fn show(State(admin): State<Arc<Admin>>) -> Result<Json<RepairView>, Problem> {
     // A replica that lags would take a running repair for one that has ended.
-    admin
-        .context
-        .backend
-        .catch_up(SYSTEM, COMMIT_TIMEOUT)
-        .await?;
+    admin.context.backend.catch_up(SYSTEM, COMMIT_TIMEOUT).await?;
     let (repairs, waits_for) = admin
         .replicas
         .catalogue
@@ -130,14 +126,10 @@ pub(super) async fn begin(
 }
 
 /// The generation is `None` if the shard's repair is under way, so that a request can be repeated.
-async fn plan(
-    admin: &Admin,
-    shard: ShardId,
-) -> Result<(RepairPlanView, Option<ShardGeneration>), String> {
+async fn plan(admin: &Admin, shard: ShardId) -> Result<(RepairPlanView, Option<ShardGeneration>), String> {
     let client = admin.node.client();
     let system = client.describe(SYSTEM_GROUP, ANSWER_TIMEOUT).await;
-    let system =
-        system.map_err(|_| "the system group has no leader: see `usher recover --help`")?;
+    let system = system.map_err(|_| "the system group has no leader: see `usher recover --help`")?;
     let (cluster_version, known) = admin.replicas.catalogue.read(|it, _, _| {
         let known = it.repairs().generations.get(&shard);
         (it.version(), known.map_or(0, |it| it.number))
@@ -162,12 +154,9 @@ async fn plan(
         copy.is_some_and(|it| generation::of(it.term) <= generation::of(best.last_log_index))
     };
     let mut configs = best.configs.iter();
-    let has_majority =
-        configs.all(|voters| 2 * voters.iter().filter(can_vote).count() > voters.len());
+    let has_majority = configs.all(|voters| 2 * voters.iter().filter(can_vote).count() > voters.len());
     let ledger = admin.replicas.ledgers.get(shard);
-    let is_closed = ledger.is_some_and(|it| {
-        it.read(|it, _, _| it.closed_since().is_some() || it.generation() < known)
-    });
+    let is_closed = ledger.is_some_and(|it| it.read(|it, _, _| it.closed_since().is_some() || it.generation() < known));
     if has_majority && !is_closed {
         return Err(format!(
             "most voters of shard {shard} answer, so it needs no repair: see `usher cluster status`"
@@ -180,32 +169,17 @@ async fn plan(
             "shard {shard} has had its last generation: see `usher recover --help`"
         ));
     }
-    let address = |(node, of): (&u64, &GroupDescription)| {
-        Some((*node, of.replicas.get(node)?.address.clone()))
-    };
-    let voters = system
-        .configs
-        .last()
-        .into_iter()
-        .flatten()
-        .map(|node| (node, &system));
-    let voters: BTreeMap<u64, String> = voters
-        .chain([(&founder, best)])
-        .filter_map(address)
-        .collect();
+    let address = |(node, of): (&u64, &GroupDescription)| Some((*node, of.replicas.get(node)?.address.clone()));
+    let voters = system.configs.last().into_iter().flatten().map(|node| (node, &system));
+    let voters: BTreeMap<u64, String> = voters.chain([(&founder, best)]).filter_map(address).collect();
     let local = admin.node.applied(shard.0.into());
     let members = best.replicas.keys().copied();
     let members = members.filter(|node| *node != node_id::LOST);
     let copy = |node: &u64| copies.get(node).filter(|it| is_usable(it));
     // Answers and emails show only tickets that the replica of a core node has. A removed member may have been one.
     let missing_cores = admin.replicas.catalogue.read(|it, _, _| {
-        let known: BTreeSet<u64> = members
-            .clone()
-            .chain(system.replicas.keys().copied())
-            .collect();
-        let cores = known
-            .into_iter()
-            .filter(|node| !it.registry().is_shard_node(*node));
+        let known: BTreeSet<u64> = members.clone().chain(system.replicas.keys().copied()).collect();
+        let cores = known.into_iter().filter(|node| !it.registry().is_shard_node(*node));
         cores
             .filter(|node| !copy(node).is_some_and(|it| it.has_caught_up))
             .collect()
@@ -237,26 +211,13 @@ async fn describe_copies(client: &Client, own: u64, group: u32) -> BTreeMap<u64,
     };
     let members = describe(own).await.into_iter();
     let members = members.flat_map(|(_, own)| own.replicas.into_keys());
-    join_all(members.map(describe))
-        .await
-        .into_iter()
-        .flatten()
-        .collect()
+    join_all(members.map(describe)).await.into_iter().flatten().collect()
 }
 
 /// The lost entries may have issued further invoice numbers, so the shard's later documents get a series of their own.
 fn new_series(admin: &Admin, shard: ShardId, mark: u32) -> Restore {
-    let stamped = admin
-        .node
-        .applied(shard.0.into())
-        .map_or(0, |it| it.borrow().at_ms);
-    let cut_ms = admin
-        .context
-        .backend
-        .now()
-        .0
-        .saturating_sub(1_000)
-        .max(stamped);
+    let stamped = admin.node.applied(shard.0.into()).map_or(0, |it| it.borrow().at_ms);
+    let cut_ms = admin.context.backend.now().0.saturating_sub(1_000).max(stamped);
     let mut cuts_s = vec![u32::MAX; usize::from(shard.0) - 1];
     cuts_s.push((cut_ms / 1_000) as u32);
     Restore { mark, cuts_s }

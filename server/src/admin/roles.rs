@@ -9,8 +9,7 @@ use axum::response::Response;
 
 use crate::config::Role;
 
-pub(super) const CORE_NODE_NEEDED: Code =
-    Code::new(StatusCode::CONFLICT, "CORE_NODE_NEEDED", "CORE_NODE_NEEDED");
+pub(super) const CORE_NODE_NEEDED: Code = Code::new(StatusCode::CONFLICT, "CORE_NODE_NEEDED", "CORE_NODE_NEEDED");
 
 /// Routes that are about this node and its own replicas.
 const OF_SHARD_NODES: [&str; 7] = [
@@ -23,11 +22,7 @@ const OF_SHARD_NODES: [&str; 7] = [
     "/admin/debug/log",
 ];
 
-pub(super) async fn refuse(
-    State((role, api)): State<(Role, AppState)>,
-    request: Request,
-    next: Next,
-) -> Response {
+pub(super) async fn refuse(State((role, api)): State<(Role, AppState)>, request: Request, next: Next) -> Response {
     let is_answered = match role {
         Role::Core => true,
         Role::Shard => OF_SHARD_NODES.contains(&request.uri().path()),

@@ -51,19 +51,8 @@ pub(super) async fn skip(
         return problem(StatusCode::NOT_FOUND, "GROUP_UNKNOWN", detail);
     }
     let client = admin.node.client();
-    let SkipOptions {
-        dry_run,
-        accept_loss,
-    } = options;
-    let skipped = client.skip_entry(
-        group,
-        entry,
-        Skip {
-            dry_run,
-            accept_loss,
-        },
-        COMMIT_TIMEOUT,
-    );
+    let SkipOptions { dry_run, accept_loss } = options;
+    let skipped = client.skip_entry(group, entry, Skip { dry_run, accept_loss }, COMMIT_TIMEOUT);
     let marker = match skipped.await {
         Ok(marker) => marker,
         Err(AdminError::Refused(detail)) => {
@@ -84,11 +73,7 @@ pub(super) async fn skip(
         };
         // After a timeout, the commit below fails if the system group is still halted here.
         let _ = tokio::time::timeout(COMMIT_TIMEOUT, resumed).await;
-        let loss = if accept_loss {
-            ", accepting a loss"
-        } else {
-            ""
-        };
+        let loss = if accept_loss { ", accepting a loss" } else { "" };
         let about = format!("entries {entry} to {marker} of group {group}{loss}");
         let audit_entry = identity.audit_entry("entry.skip", about);
         let noted = commit(&admin, &audit_entry, &CatalogueCommand::AddAuditEntry).await;

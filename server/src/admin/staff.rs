@@ -108,8 +108,7 @@ pub(super) async fn change(
     Extension(identity): Extension<Identity>,
     Json(request): Json<StaffRequest>,
 ) -> Response {
-    let invalid =
-        |detail: &str| problem(StatusCode::BAD_REQUEST, "STAFF_INVALID", detail.to_owned());
+    let invalid = |detail: &str| problem(StatusCode::BAD_REQUEST, "STAFF_INVALID", detail.to_owned());
     let address = match Address::typed(&request.email) {
         Ok(address) => address,
         Err(why) => return invalid(&format!("email: {why}")),
@@ -130,10 +129,7 @@ pub(super) async fn change(
     } else {
         (roles.with(role), "staff.add")
     };
-    let entry = identity.audit_entry(
-        action,
-        format!("{} {}", catalogue::text::id(person.0), request.role),
-    );
+    let entry = identity.audit_entry(action, format!("{} {}", catalogue::text::id(person.0), request.role));
     let profile = Profile::new(address.to_string(), Language::default());
     let command = PeopleCommand::SetRoles {
         person,
@@ -160,21 +156,17 @@ pub(super) async fn change(
 }
 
 fn current_roles(admin: &Admin, person: BuyerId) -> Roles {
-    admin.replicas.people.read(|people, _, _| {
-        people
-            .person(person)
-            .map_or(Roles::default(), |person| person.roles)
-    })
+    admin
+        .replicas
+        .people
+        .read(|people, _, _| people.person(person).map_or(Roles::default(), |person| person.roles))
 }
 
 fn not_committed(detail: String) -> Response {
     problem(StatusCode::SERVICE_UNAVAILABLE, "NOT_COMMITTED", detail)
 }
 
-pub(super) async fn erased(
-    State(admin): State<Arc<Admin>>,
-    Query(query): Query<ErasedQuery>,
-) -> Response {
+pub(super) async fn erased(State(admin): State<Arc<Admin>>, Query(query): Query<ErasedQuery>) -> Response {
     if let Err(error) = admin.context.backend.catch_up(SYSTEM, COMMIT_TIMEOUT).await {
         return not_committed(error.to_string());
     }

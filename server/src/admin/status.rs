@@ -144,9 +144,7 @@ impl HealthView {
     /// A view with only the node's problems.
     pub(crate) fn of_problems(context: &SaleContext) -> Self {
         let alarms = context.node_alarms();
-        let broken = alarms
-            .iter()
-            .filter(|it| it.episode.kind.severity() != Severity::Risk);
+        let broken = alarms.iter().filter(|it| it.episode.kind.severity() != Severity::Risk);
         let causes = broken.flat_map(|it| &it.causes);
         let view = |alarm| after_sale::alarms::view(alarm, Language::EN);
         Self {

@@ -32,11 +32,7 @@ pub(super) async fn decide(
     let order = text::parse_order(&request.order);
     let order = order.ok_or_else(|| Problem::new(Code::ORDER_UNKNOWN, "not the id of an order"))?;
     let doubt = Box::pin(Doubt::find(&admin.context, order, &request.id)).await?;
-    let outcome = if request.has_succeeded {
-        "succeeded"
-    } else {
-        "failed"
-    };
+    let outcome = if request.has_succeeded { "succeeded" } else { "failed" };
     let about = format!("{} {} {outcome}", text::id(order.0), request.id);
     let entry = identity.audit_entry("order.decide_payment", about);
     admin.context.add_audit_entry(entry).await?;

@@ -37,10 +37,7 @@ pub(super) struct DigestQuery {
     group: Option<u32>,
 }
 
-pub(super) async fn digests(
-    State(admin): State<Arc<Admin>>,
-    Query(query): Query<DigestQuery>,
-) -> Response {
+pub(super) async fn digests(State(admin): State<Arc<Admin>>, Query(query): Query<DigestQuery>) -> Response {
     let hex = |digest: [u8; 32]| digest.iter().map(|byte| format!("{byte:02x}")).collect();
     let digests = move || -> Vec<DigestView> {
         let wanted = |shard: &ShardId| query.group.is_none_or(|group| group == u32::from(shard.0));
@@ -100,10 +97,7 @@ pub(super) struct ArchivedQuery {
 }
 
 /// Reads the file from the disk, and not from the cache of open archives.
-pub(super) async fn archived_file(
-    State(admin): State<Arc<Admin>>,
-    Query(query): Query<ArchivedQuery>,
-) -> Response {
+pub(super) async fn archived_file(State(admin): State<Arc<Admin>>, Query(query): Query<ArchivedQuery>) -> Response {
     let Some(archived) = find_archived(&admin, &query.event) else {
         return not_archived();
     };
@@ -114,11 +108,7 @@ pub(super) async fn archived_file(
             return Json(ArchivedFileView::unreadable(format!("{key}: {error}"))).into_response();
         }
         Err(error) => {
-            return problem(
-                StatusCode::INTERNAL_SERVER_ERROR,
-                "AUDIT_FAILED",
-                error.to_string(),
-            );
+            return problem(StatusCode::INTERNAL_SERVER_ERROR, "AUDIT_FAILED", error.to_string());
         }
     };
     let view = move || match EventFile::decode(bytes) {
@@ -161,10 +151,7 @@ fn default_limit() -> usize {
     1_000
 }
 
-pub(super) async fn feed(
-    State(admin): State<Arc<Admin>>,
-    Query(query): Query<FeedQuery>,
-) -> Response {
+pub(super) async fn feed(State(admin): State<Arc<Admin>>, Query(query): Query<FeedQuery>) -> Response {
     let shard = ShardId(query.group);
     if admin.replicas.ledgers.get(shard).is_none() {
         let detail = "group: must be one of this node's shards".to_owned();
@@ -203,11 +190,7 @@ pub(super) async fn answer_blocking<T: IntoResponse + Send + 'static>(
     let _copying = COPIES.acquire().await;
     match run_blocking(read).await {
         Ok(result) => result.into_response(),
-        Err(error) => problem(
-            StatusCode::INTERNAL_SERVER_ERROR,
-            error_code,
-            error.to_string(),
-        ),
+        Err(error) => problem(StatusCode::INTERNAL_SERVER_ERROR, error_code, error.to_string()),
     }
 }
 

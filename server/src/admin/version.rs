@@ -48,9 +48,7 @@ pub(super) async fn raise(
         let entry = identity.audit_entry("cluster.version", format!("version {to}"));
         let command = CatalogueCommand::RaiseVersion { to };
         if let Err(error) = commit(&admin, &entry, &command).await {
-            return error.response(|rejection| {
-                problem(StatusCode::CONFLICT, "REFUSED", rejection.to_string())
-            });
+            return error.response(|rejection| problem(StatusCode::CONFLICT, "REFUSED", rejection.to_string()));
         }
         found.version = to;
     }

@@ -150,8 +150,7 @@ impl Task {
             if !batch.is_empty() && (batch_keys >= BATCH_KEYS || done == count) {
                 let (events, path) = (std::mem::take(&mut batch), self.next_path());
                 let owned = path.clone();
-                let create =
-                    |disk: Arc<dyn Disk>| async move { Run::create(&*disk, owned, events).await };
+                let create = |disk: Arc<dyn Disk>| async move { Run::create(&*disk, owned, events).await };
                 let run = self.written(self.index.on_disk(create).await, path).await?;
                 let mut state = self.index.lock();
                 state.missing -= run.sources.len();
@@ -172,10 +171,7 @@ impl Task {
                 disk.sync_dir(DIRECTORY).await.map(|()| merged)
             });
             let merged = merged.await;
-            if merged
-                .as_ref()
-                .is_err_and(|it| it.kind() == io::ErrorKind::InvalidData)
-            {
+            if merged.as_ref().is_err_and(|it| it.kind() == io::ErrorKind::InvalidData) {
                 self.index.check().await;
             }
             let merged = self.written(merged, path).await?;

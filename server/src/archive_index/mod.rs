@@ -105,9 +105,9 @@ impl ArchiveIndex {
         }
         self.catalogue.read(|catalogue, _, _| {
             let archive = catalogue.archive();
-            let current = candidates.into_iter().filter(|(_, (event, file))| {
-                (archive.event(*event)).is_some_and(|it| it.contents.file == *file)
-            });
+            let current = candidates
+                .into_iter()
+                .filter(|(_, (event, file))| (archive.event(*event)).is_some_and(|it| it.contents.file == *file));
             let mut hits: Vec<_> = current.map(|(key, (event, _))| (key, event)).collect();
             hits.sort_unstable();
             hits.dedup();

@@ -66,10 +66,7 @@ impl Run {
         let mut footer = file
             .read_at(length.saturating_sub(FOOTER_BYTES), FOOTER_BYTES as usize)
             .await?;
-        let counts = footer
-            .try_get_u32_le()
-            .ok()
-            .zip(footer.try_get_u64_le().ok());
+        let counts = footer.try_get_u32_le().ok().zip(footer.try_get_u64_le().ok());
         let (sources, entries) = counts
             .filter(|(_, entries)| *entries < length)
             .ok_or_else(|| damaged(&path))?;
@@ -83,12 +80,7 @@ impl Run {
         let trailer = Some(trailer).filter(|read| read.len() as u64 == trailer_bytes);
         let trailer = trailer.and_then(|trailer| verified(trailer, u64::MAX));
         let mut trailer = trailer.ok_or_else(|| damaged(&path))?;
-        let source = |_| {
-            (
-                EventId(trailer.get_u128_le()),
-                BlobId(trailer.get_u128_le()),
-            )
-        };
+        let source = |_| (EventId(trailer.get_u128_le()), BlobId(trailer.get_u128_le()));
         let sources = (0..sources).map(source).collect();
         let first_keys = (0..blocks).map(|_| ArchiveKey(trailer.get_u64_le()));
         Ok(Self {

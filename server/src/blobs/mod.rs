@@ -24,11 +24,7 @@ pub(crate) struct BlobTasks([JoinHandle<()>; 3]);
 
 impl BlobTasks {
     /// Returns when the hall plans and logos on this node's disk are in memory.
-    pub(crate) async fn start(
-        node: &Arc<Node>,
-        replicas: &Arc<Replicas>,
-        context: &Context,
-    ) -> Self {
+    pub(crate) async fn start(node: &Arc<Node>, replicas: &Arc<Replicas>, context: &Context) -> Self {
         let status = Arc::new(SyncStatus::default());
         let (blobs, shown) = (node.blobs().clone(), status.clone());
         context
@@ -54,8 +50,6 @@ impl Drop for BlobTasks {
 
 /// The files to which this node's catalogue refers.
 pub fn referenced(replicas: &Replicas) -> BTreeSet<BlobKey> {
-    let keys: Vec<_> = replicas
-        .catalogue
-        .read(|catalogue, _, _| catalogue.blobs().collect());
+    let keys: Vec<_> = replicas.catalogue.read(|catalogue, _, _| catalogue.blobs().collect());
     keys.into_iter().map(node_key).collect()
 }

@@ -27,9 +27,7 @@ pub fn node_kind(kind: BlobKind) -> node::BlobKind {
 fn port_error(error: node::BlobError) -> BlobError {
     match error {
         node::BlobError::Unavailable => BlobError::Unavailable,
-        node::BlobError::TooFewCopies { stored, required } => {
-            BlobError::TooFewCopies { stored, required }
-        }
+        node::BlobError::TooFewCopies { stored, required } => BlobError::TooFewCopies { stored, required },
         node::BlobError::DiskFull => BlobError::DiskFull,
         node::BlobError::Disk(reason) => {
             tracing::error!(reason, "a file cannot be read or written");
@@ -39,12 +37,7 @@ fn port_error(error: node::BlobError) -> BlobError {
 }
 
 impl BlobStore for NodeBlobs {
-    fn store(
-        &self,
-        kind: BlobKind,
-        bytes: Bytes,
-        copies: Copies,
-    ) -> BoxFuture<'_, Result<BlobId, BlobError>> {
+    fn store(&self, kind: BlobKind, bytes: Bytes, copies: Copies) -> BoxFuture<'_, Result<BlobId, BlobError>> {
         let copies = match copies {
             Copies::Majority => node::Copies::Majority,
             Copies::Three => node::Copies::Three,
@@ -59,11 +52,7 @@ impl BlobStore for NodeBlobs {
         Box::pin(async move { self.0.read(node_key(key)).await.map_err(port_error) })
     }
 
-    fn read_range(
-        &self,
-        key: BlobKey,
-        range: Range<u64>,
-    ) -> BoxFuture<'_, Result<Bytes, BlobError>> {
+    fn read_range(&self, key: BlobKey, range: Range<u64>) -> BoxFuture<'_, Result<Bytes, BlobError>> {
         Box::pin(async move {
             let read = self.0.read_range(node_key(key), range).await;
             read.map_err(port_error)

@@ -59,10 +59,7 @@ impl<T: Ord + Copy> Unreferenced<T> {
     fn observe(&mut self, items: impl Iterator<Item = T>, now: Instant) -> Vec<T> {
         let since = |item: T| (item, self.0.get(&item).copied().unwrap_or(now));
         self.0 = items.map(since).collect();
-        let expired = self
-            .0
-            .iter()
-            .filter(|(_, since)| **since + KEEP_UNREFERENCED <= now);
+        let expired = self.0.iter().filter(|(_, since)| **since + KEEP_UNREFERENCED <= now);
         expired.map(|(item, _)| *item).collect()
     }
 }
@@ -111,8 +108,7 @@ impl BlobSync {
                 }
                 (swept, is_due) = (Some(Instant::now()), true);
             }
-            let damage_before =
-                std::mem::replace(&mut damage_count, self.node.blobs().damage_count());
+            let damage_before = std::mem::replace(&mut damage_count, self.node.blobs().damage_count());
             let retries = !self.missing.is_empty() && fetched.elapsed() >= RETRY_INTERVAL;
             if is_due || retries || damage_count != damage_before {
                 self.fetch_missing().await;
@@ -129,12 +125,8 @@ impl BlobSync {
             return false;
         }
         let referenced = referenced(&self.replicas);
-        self.unreferenced
-            .0
-            .retain(|blob, _| !referenced.contains(&blob.key));
-        self.unreferenced_damaged
-            .0
-            .retain(|key, _| !referenced.contains(key));
+        self.unreferenced.0.retain(|blob, _| !referenced.contains(&blob.key));
+        self.unreferenced_damaged.0.retain(|key, _| !referenced.contains(key));
         let has_changed = referenced != self.referenced;
         if has_changed {
             self.node.blobs().set_referenced(referenced.clone());
@@ -147,27 +139,15 @@ impl BlobSync {
         let blobs = self.node.blobs().clone();
         let lacks = |key: &BlobKey| !blobs.has(*key);
         // Documents first, because sales need them.
-        let mut missing: Vec<BlobKey> = self
-            .referenced
-            .iter()
-            .rev()
-            .copied()
-            .filter(lacks)
-            .collect();
+        let mut missing: Vec<BlobKey> = self.referenced.iter().rev().copied().filter(lacks).collect();
         for kind in BlobKind::ALL {
             let count = missing.iter().filter(|key| key.kind == kind).count();
-            self.status
-                .counter(kind)
-                .store(count as u64, Ordering::Relaxed);
+            self.status.counter(kind).store(count as u64, Ordering::Relaxed);
         }
         let error = fetch(&blobs, missing.clone(), &self.status).await;
         missing.retain(lacks);
         if let Some(error) = error.filter(|_| missing != self.missing) {
-            let files: Vec<String> = missing
-                .iter()
-                .take(LOGGED_MAX)
-                .map(ToString::to_string)
-                .collect();
+            let files: Vec<String> = missing.iter().take(LOGGED_MAX).map(ToString::to_string).collect();
             tracing::warn!(count = missing.len(), ?files, %error, "this node lacks files");
         }
         self.missing = missing;
@@ -183,15 +163,9 @@ impl BlobSync {
             return Ok(());
         }
         let (referenced, now) = (&self.referenced, Instant::now());
-        let stored = blobs
-            .list()
-            .into_iter()
-            .filter(|blob| !referenced.contains(&blob.key));
+        let stored = blobs.list().into_iter().filter(|blob| !referenced.contains(&blob.key));
         let expired = self.unreferenced.observe(stored, now);
-        let damaged = blobs
-            .damaged()
-            .into_iter()
-            .filter(|key| !referenced.contains(key));
+        let damaged = blobs.damaged().into_iter().filter(|key| !referenced.contains(key));
         let expired_damaged = self.unreferenced_damaged.observe(damaged, now);
         for blob in expired {
             if blobs.remove(blob).await? {

@@ -23,9 +23,7 @@ pub(crate) fn add(
         let expiring = files.iter().filter_map(|file| expiring(file, now_s));
         let failing = ordered.iter().filter_map(|host| failing(host, now_s));
         let causes = failing.chain(expiring);
-        causes
-            .map(|it| Alarm::new(AlarmKind::Certificate, it))
-            .collect()
+        causes.map(|it| Alarm::new(AlarmKind::Certificate, it)).collect()
     });
 }
 
@@ -36,13 +34,7 @@ fn end(at_s: u64, now_s: u64) -> String {
 
 fn expiring(Expiry { path, at_s }: &Expiry, now_s: u64) -> Option<String> {
     let is_soon = at_s.saturating_sub(now_s) < WARNING_BEFORE_S;
-    is_soon.then(|| {
-        format!(
-            "the certificate in {} {}",
-            path.display(),
-            end(*at_s, now_s)
-        )
-    })
+    is_soon.then(|| format!("the certificate in {} {}", path.display(), end(*at_s, now_s)))
 }
 
 fn failing(status: &HostStatus, now_s: u64) -> Option<String> {
@@ -50,10 +42,7 @@ fn failing(status: &HostStatus, now_s: u64) -> Option<String> {
     let failure = failure.filter(|it| it.count > 1 || it.retry_at_s > it.at_s + RETRY_S_MAX)?;
     let (host, message) = (&status.host, failure.message.trim_end_matches('.'));
     Some(match status.validity {
-        Some(it) => format!(
-            "the certificate of {host} {}. {message}",
-            end(it.until_s, now_s)
-        ),
+        Some(it) => format!("the certificate of {host} {}. {message}", end(it.until_s, now_s)),
         None => format!("{host} has no certificate. {message}"),
     })
 }

@@ -43,11 +43,7 @@ impl Offset {
 
 impl fmt::Display for Offset {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let direction = if self.ahead_s > 0 {
-            "ahead of"
-        } else {
-            "behind"
-        };
+        let direction = if self.ahead_s > 0 { "ahead of" } else { "behind" };
         let span = span(self.ahead_s.unsigned_abs());
         write!(f, "is {span} {direction} {}", self.host)
     }
@@ -77,9 +73,7 @@ impl Reference {
     /// # Errors
     /// Why the server's time is unknown.
     pub async fn compare(&self) -> Result<Offset, String> {
-        let read = |file: &PathBuf| {
-            std::fs::read(file).map_err(|error| format!("{}: {error}", file.display()))
-        };
+        let read = |file: &PathBuf| std::fs::read(file).map_err(|error| format!("{}: {error}", file.display()));
         let ca = self.ca.as_ref().map(read).transpose()?;
         let uri = self.url.parse::<Uri>().map_err(|error| error.to_string())?;
         let host = uri.host().unwrap_or_default().to_owned();
@@ -114,9 +108,7 @@ impl Reference {
         match self.compare().await {
             Ok(offset) => {
                 *unanswered = 0;
-                let cause = offset
-                    .is_wrong()
-                    .then(|| format!("this machine's clock {offset}"));
+                let cause = offset.is_wrong().then(|| format!("this machine's clock {offset}"));
                 alarms.report(AlarmKind::Clock, "", cause);
                 if !offset.is_wrong() {
                     return INTERVAL;
@@ -147,10 +139,7 @@ mod tests {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
         let address = listener.local_addr().expect("its address");
         let router = Router::new()
-            .route(
-                "/past",
-                get(async || [(DATE, "Wed, 01 Jan 2020 00:00:00 GMT")]),
-            )
+            .route("/past", get(async || [(DATE, "Wed, 01 Jan 2020 00:00:00 GMT")]))
             .route("/invalid", get(async || [(DATE, "soon")]))
             .route("/now", get(async || ""));
         tokio::spawn(axum::serve(listener, router).into_future());
@@ -164,9 +153,7 @@ mod tests {
             ("now", None),
         ] {
             let url = format!("http://{address}/{path}");
-            Reference { url, ca: None }
-                .check(&alarms, &mut unanswered)
-                .await;
+            Reference { url, ca: None }.check(&alarms, &mut unanswered).await;
             assert_eq!(alarms.found().first().map(|it| it.kind), expected, "{path}");
         }
     }

@@ -47,29 +47,22 @@ impl Hold {
         match self {
             Self::RefundFailed => {
                 let paused = ledger.all_paused_refunds();
-                let failed = paused.filter(|(_, key, refund)| {
-                    refund.has_refund_failed() && ledger.refund_failures(key.order) > 1
-                });
-                failed
-                    .map(|(_, key, _)| key.order)
-                    .take(COUNTED_MAX)
-                    .collect()
+                let failed = paused
+                    .filter(|(_, key, refund)| refund.has_refund_failed() && ledger.refund_failures(key.order) > 1);
+                failed.map(|(_, key, _)| key.order).take(COUNTED_MAX).collect()
             }
             Self::Owed => {
                 let events = ledger.events().map(|it| it.plan.event);
                 let owed = events.flat_map(|it| ledger.orders_with_debts(it).take(COUNTED_MAX));
-                let online = owed.filter_map(|id| ledger.order(id)).filter(|order| {
-                    !order.is_by_office()
-                        && ledger.debts_of(order).iter().any(|it| it.way.is_none())
-                });
+                let online = owed
+                    .filter_map(|id| ledger.order(id))
+                    .filter(|order| !order.is_by_office() && ledger.debts_of(order).iter().any(|it| it.way.is_none()));
                 online.map(|order| order.id).take(COUNTED_MAX).collect()
             }
             Self::Suspended => {
                 let waiting = ledger.open_suspensions().filter(|(_, it)| {
-                    matches!(
-                        it.cause,
-                        SuspensionCause::BankDebit | SuspensionCause::Restore
-                    ) || now.since_ms(it.since) > SUSPENSION_MS_MAX
+                    matches!(it.cause, SuspensionCause::BankDebit | SuspensionCause::Restore)
+                        || now.since_ms(it.since) > SUSPENSION_MS_MAX
                 });
                 waiting.map(|(order, _)| order).take(COUNTED_MAX).collect()
             }
@@ -97,18 +90,13 @@ pub(super) async fn watch(context: Context) {
             Ok(cause) => context.alarms.report(AlarmKind::MoneyHeld, "", cause),
             Err(problem) => {
                 let why = problem.detail();
-                context
-                    .alarms
-                    .report_unchecked(AlarmKind::MoneyHeld, "", why);
+                context.alarms.report_unchecked(AlarmKind::MoneyHeld, "", why);
             }
         }
     }
 }
 
-fn find(
-    context: &Context,
-    makes_calls: bool,
-) -> Result<Option<String>, api_types::problem::Problem> {
+fn find(context: &Context, makes_calls: bool) -> Result<Option<String>, api_types::problem::Problem> {
     let now = context.backend.now();
     let mut held = BTreeMap::<Hold, BTreeSet<OrderId>>::new();
     for shard in context.router()?.shards() {

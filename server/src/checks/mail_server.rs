@@ -33,9 +33,7 @@ pub(crate) async fn watch_login(transport: Arc<dyn MailTransport>, gate: Arc<Gat
 pub(crate) fn add(alarms: &Alarms, gate: Arc<Gate>, node: Weak<Node>) {
     alarms.add_check(move || {
         // A server that cannot be reached is a problem of another kind.
-        let is_reached = node
-            .upgrade()
-            .is_some_and(|it| it.health().reaches(Service::Mail));
+        let is_reached = node.upgrade().is_some_and(|it| it.health().reaches(Service::Mail));
         Vec::from_iter(gate.refusal().filter(|_| is_reached).map(alarm))
     });
 }
@@ -44,9 +42,7 @@ fn alarm(Refusal { obstacle, reply }: Refusal) -> Alarm {
     let what = match obstacle {
         Obstacle::Login => "refuses the login",
         Obstacle::Sender => "refuses the sender",
-        Obstacle::Connection | Obstacle::Refused | Obstacle::Recipient | Obstacle::Unwritten => {
-            "accepts no emails"
-        }
+        Obstacle::Connection | Obstacle::Refused | Obstacle::Recipient | Obstacle::Unwritten => "accepts no emails",
     };
     let cause = format!("the mail server {what}; its last reply: {reply}");
     Alarm::new(AlarmKind::MailRefused, cause)

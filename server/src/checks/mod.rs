@@ -21,11 +21,7 @@ use crate::config::{Config, Role};
 const UNANSWERED_MAX: u32 = 3;
 
 /// Starts the checks that need neither a listener nor a mail server.
-pub(crate) fn start(
-    config: &Config,
-    context: &Context,
-    scrubber: &Arc<Scrubber>,
-) -> Vec<BackgroundTask> {
+pub(crate) fn start(config: &Config, context: &Context, scrubber: &Arc<Scrubber>) -> Vec<BackgroundTask> {
     let alarms = &context.alarms;
     files::add(alarms, Arc::downgrade(scrubber));
     payment_accounts::add_signatures(alarms, context.metrics.payments.signatures.clone());

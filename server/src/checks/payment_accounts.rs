@@ -54,9 +54,7 @@ pub(super) async fn watch_keys(context: Context) {
 
 fn interval_after(result: &KeyCheck) -> Duration {
     match result {
-        KeyCheck::Unready(found) if found.iter().any(|it| it.verdict == Verdict::Stops) => {
-            FAULT_INTERVAL
-        }
+        KeyCheck::Unready(found) if found.iter().any(|it| it.verdict == Verdict::Stops) => FAULT_INTERVAL,
         KeyCheck::Accepted | KeyCheck::Unready(_) => INTERVAL,
         KeyCheck::Refused(_) | KeyCheck::Unknown(_) => DOUBT_INTERVAL,
     }
@@ -123,11 +121,7 @@ mod tests {
             (Verdict::NotChecked, "webhook", AlarmKind::Unchecked),
         ] {
             let text = String::new();
-            let found = vec![Finding {
-                verdict,
-                subject,
-                text,
-            }];
+            let found = vec![Finding { verdict, subject, text }];
             assert_eq!(after(KeyCheck::Unready(found)), [kind]);
         }
         assert_eq!(after(KeyCheck::Accepted), []);

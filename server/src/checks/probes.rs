@@ -27,11 +27,7 @@ impl Probes for NodeProbes {
                 Some(Ok(smtp)) => sender_domain::check(&smtp).await,
                 Some(Err(error)) => {
                     let remedy = "correct the settings of the mail server";
-                    vec![SenderFinding::not_checked(
-                        "domain",
-                        error.to_string(),
-                        remedy,
-                    )]
+                    vec![SenderFinding::not_checked("domain", error.to_string(), remedy)]
                 }
                 None => Vec::new(),
             }

@@ -97,11 +97,7 @@ impl Follower {
         let Some(node) = self.node.upgrade() else {
             return Vec::new();
         };
-        let offset_ms = |group| {
-            node.clock_ahead_ms(group)
-                .unwrap_or_default()
-                .unsigned_abs()
-        };
+        let offset_ms = |group| node.clock_ahead_ms(group).unwrap_or_default().unsigned_abs();
         let groups = node.groups().into_iter();
         groups.filter(|it| offset_ms(*it) > OFFSET_MS_MAX).collect()
     }

@@ -98,9 +98,7 @@ impl ClockWatch {
     /// Stores the record if it differs much from `stored`.
     async fn store(&self, stored: &mut Option<Record>) {
         let record = self.with(|record, _| *record);
-        let is_current = |it: Record| {
-            it.gap == record.gap && it.seen_ms.abs_diff(record.seen_ms) < WRITE_INTERVAL_MS
-        };
+        let is_current = |it: Record| it.gap == record.gap && it.seen_ms.abs_diff(record.seen_ms) < WRITE_INTERVAL_MS;
         if stored.is_some_and(is_current) {
             return;
         }
@@ -205,9 +203,7 @@ mod tests {
         config.peers.truncate(1);
         remember_restored(dir.path(), 100 * DAY).expect("it can be written");
         let clock = Arc::new(SetClock(AtomicU64::new(130 * DAY)));
-        let begin = |time_ms| {
-            ClockWatch::begin(&config, clock.clone(), Some(Arc::new(FixedBeacon(time_ms))))
-        };
+        let begin = |time_ms| ClockWatch::begin(&config, clock.clone(), Some(Arc::new(FixedBeacon(time_ms))));
         assert!(begin(None).await.is_doubtful());
 
         let mut start = Box::pin(begin(Some(114 * DAY)));

@@ -40,9 +40,7 @@ impl Record {
         }
         let seen_ms = expected_ms.max(now_ms);
         self.seen_ms = seen_ms;
-        self.gap = self
-            .gap
-            .filter(|gap| seen_ms.saturating_sub(gap.to_ms) < DOUBT_MS);
+        self.gap = self.gap.filter(|gap| seen_ms.saturating_sub(gap.to_ms) < DOUBT_MS);
     }
 
     pub(super) fn is_ahead_of(&self, now_ms: u64) -> bool {

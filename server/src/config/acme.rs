@@ -93,8 +93,7 @@ mod tests {
     fn acme_needs_a_host_name_and_excludes_certificate_files() {
         with_lines(SHOP).validate().expect("valid");
         let house = catalogue::text::id(1);
-        let by_address =
-            format!("domains = [{{ house = '{house}', url = 'https://192.0.2.1' }}]\nacme");
+        let by_address = format!("domains = [{{ house = '{house}', url = 'https://192.0.2.1' }}]\nacme");
         for (from, to, field) in [
             ("https://tickets", "http://tickets", "public_url"),
             ("tickets.example", "192.0.2.1", "public_url"),

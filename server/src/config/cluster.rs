@@ -48,9 +48,6 @@ impl Default for RaftTiming {
 impl Config {
     /// Node id to `host:port`.
     pub fn peer_map(&self) -> BTreeMap<u64, String> {
-        self.peers
-            .iter()
-            .map(|peer| (peer.id, peer.addr.clone()))
-            .collect()
+        self.peers.iter().map(|peer| (peer.id, peer.addr.clone())).collect()
     }
 }

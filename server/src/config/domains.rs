@@ -67,18 +67,8 @@ mod tests {
         let taken = format!("one.example is already the domain of the house {one}");
         for (own, house, url, cause) in [
             (own, &*two, "https://ONE.example:8443", &*taken),
-            (
-                own,
-                &*one,
-                "https://two.example",
-                "already has the domain one.example",
-            ),
-            (
-                own,
-                &*two,
-                "https://tickets.example:444",
-                "the host of public_url",
-            ),
+            (own, &*one, "https://two.example", "already has the domain one.example"),
+            (own, &*two, "https://tickets.example:444", "the host of public_url"),
             (own, &*two, "http://two.example", "must start with https://"),
             (own, &*two, "https://two.example/", "without a path"),
             (own, &*two, "https://user@two.example", "without a path"),
@@ -88,10 +78,7 @@ mod tests {
             ("", &*two, "https://two.example", "public_url must be set"),
         ] {
             let error = add(own, house, url).expect_err(url);
-            assert!(
-                error.contains("domains") && error.contains(cause),
-                "{error}"
-            );
+            assert!(error.contains("domains") && error.contains(cause), "{error}");
         }
     }
 }

@@ -7,10 +7,7 @@ use serde::de::DeserializeOwned;
 use super::ConfigError;
 
 /// Reads the file that an optional setting names.
-pub(crate) fn read_optional(
-    field: &'static str,
-    path: Option<&Path>,
-) -> Result<Option<Vec<u8>>, ConfigError> {
+pub(crate) fn read_optional(field: &'static str, path: Option<&Path>) -> Result<Option<Vec<u8>>, ConfigError> {
     let read = |path: &Path| {
         std::fs::read(path).map_err(|error| ConfigError::Field {
             field,

@@ -60,12 +60,7 @@ mod tests {
         ] {
             assert!(settings(origin).is_valid(), "{origin}");
         }
-        for origin in [
-            "*",
-            "https://*",
-            "https://a.example; script-src *",
-            "a.example",
-        ] {
+        for origin in ["*", "https://*", "https://a.example; script-src *", "a.example"] {
             assert!(!settings(origin).is_valid(), "{origin}");
         }
     }

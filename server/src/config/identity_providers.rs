@@ -53,10 +53,7 @@ impl IdentityProvider {
                 self.id.is_empty() || !self.id.bytes().all(is_plain),
                 "id must have letters, digits and hyphens only",
             ),
-            (
-                !is_protected(&self.issuer),
-                "issuer must start with https://",
-            ),
+            (!is_protected(&self.issuer), "issuer must start with https://"),
             (
                 self.apple.is_some() && self.secret_file.is_none(),
                 "apple needs the key in secret_file",
@@ -66,10 +63,7 @@ impl IdentityProvider {
                 "roles must be organizer, operator or gate",
             ),
         ];
-        faults
-            .into_iter()
-            .find(|(wrong, _)| *wrong)
-            .map(|(_, why)| why)
+        faults.into_iter().find(|(wrong, _)| *wrong).map(|(_, why)| why)
     }
 
     fn open(&self, role: Role) -> Result<Provider, ConfigError> {
@@ -115,16 +109,13 @@ impl Config {
     pub fn identity_providers(&self) -> Result<Vec<Arc<Provider>>, ConfigError> {
         let mut ids = BTreeSet::<String>::new();
         let open = |provider: &IdentityProvider| {
-            let fault =
-                provider
-                    .fault()
-                    .or(match (ids.insert(provider.id.clone()), &self.public_url) {
-                        (false, _) => Some("two providers have this id"),
-                        (true, None) => {
-                            Some("public_url must be set: the provider sends people back to it")
-                        }
-                        (true, Some(_)) => None,
-                    });
+            let fault = provider
+                .fault()
+                .or(match (ids.insert(provider.id.clone()), &self.public_url) {
+                    (false, _) => Some("two providers have this id"),
+                    (true, None) => Some("public_url must be set: the provider sends people back to it"),
+                    (true, Some(_)) => None,
+                });
             match fault {
                 Some(why) => Err(invalid(&provider.id, why)),
                 None => provider.open(self.role).map(Arc::new),

@@ -67,12 +67,10 @@ impl Config {
         let parse = |block: &String| block.parse();
         let proxies = self.trusted_proxies.as_ref();
         let proxies = proxies.map(|blocks| blocks.iter().map(parse).collect());
-        let trusted_proxies = proxies
-            .transpose()
-            .map_err(|InvalidBlock| ConfigError::Field {
-                field: "trusted_proxies",
-                reason: "must be IP addresses or blocks of them, as in 10.0.0.0/8".to_owned(),
-            })?;
+        let trusted_proxies = proxies.transpose().map_err(|InvalidBlock| ConfigError::Field {
+            field: "trusted_proxies",
+            reason: "must be IP addresses or blocks of them, as in 10.0.0.0/8".to_owned(),
+        })?;
         // A signed token can reach a buyer's browser. Scripts that try a development node are faster than people.
         let program_per_s = if self.dev {
             ClientLimits::default().program_per_s

@@ -49,12 +49,7 @@ mod tests {
         let owners = ["post.test", "law.campus.test", "gmail.com", "other.test"];
         assert_eq!(
             owners.map(|host| config.mail_domains.owner(host)),
-            [
-                Owner::Provider,
-                Owner::University,
-                Owner::Provider,
-                Owner::Private
-            ]
+            [Owner::Provider, Owner::University, Owner::Provider, Owner::Private]
         );
     }
 

@@ -33,10 +33,7 @@ pub(crate) fn with(from: &str, to: &str) -> Result<(), String> {
 fn a_valid_file_is_accepted_and_defaults_are_filled_in() {
     with("node_id = 1", "node_id = 1").expect("valid");
     let config: Config = toml::from_str(VALID).expect("valid");
-    assert_eq!(
-        (config.shards, config.raft.heartbeat_ms, config.dev),
-        (8, 150, false)
-    );
+    assert_eq!((config.shards, config.raft.heartbeat_ms, config.dev), (8, 150, false));
     let limits = config.client_limits().expect("valid");
     assert_eq!((limits.person_per_s, limits.program_per_s), (20, 20));
 }
@@ -106,11 +103,7 @@ fn an_error_names_the_invalid_field() {
             "[payments]\nwebhook_secret_file = \"a\"",
             "payments.webhook_secret",
         ),
-        (
-            "[payments]",
-            "[payments]\ncalls_max = 0",
-            "payments.calls_max",
-        ),
+        ("[payments]", "[payments]\ncalls_max = 0", "payments.calls_max"),
         (
             "[payments]",
             "[telemetry]\notlp = \"http://x:4318/v1\"\n[payments]",
@@ -147,10 +140,7 @@ fn an_error_names_the_invalid_field() {
 
 #[test]
 fn only_development_clusters_work_without_a_secret() {
-    let line = VALID
-        .lines()
-        .find(|line| line.contains("secret ="))
-        .expect("a secret");
+    let line = VALID.lines().find(|line| line.contains("secret =")).expect("a secret");
     assert!(with(line, "").expect_err("no secret").contains("secret"));
     with(line, "dev = true").expect("valid");
 }

@@ -6,9 +6,7 @@ use std::future::{pending, ready};
 use std::sync::Arc;
 use std::time::Duration;
 
-use catalogue::backend::{
-    BackendError, Committed, Freshness, Missing, NoReplica, SaleBackend, Shards,
-};
+use catalogue::backend::{BackendError, Committed, Freshness, Missing, NoReplica, SaleBackend, Shards};
 use catalogue::{Catalogue, EventRecord, House, Lookup, Restore};
 use cluster::route::Router;
 use futures::future::BoxFuture;
@@ -48,12 +46,7 @@ impl Shards for FrontBackend {
         Timestamp(self.cores.now_ms())
     }
 
-    fn propose(
-        &self,
-        shard: ShardId,
-        command: Command,
-        deadline: Duration,
-    ) -> Proposed<'_, Outcome> {
+    fn propose(&self, shard: ShardId, command: Command, deadline: Duration) -> Proposed<'_, Outcome> {
         let bytes = proto::encode_command(&command);
         Box::pin(async move {
             let once = |left| {
@@ -100,11 +93,7 @@ impl Shards for FrontBackend {
         Box::pin(self.views.changed(event, shard, index))
     }
 
-    fn look_up(
-        &self,
-        shard: ShardId,
-        lookup: Lookup,
-    ) -> BoxFuture<'_, Result<Option<u64>, NoReplica>> {
+    fn look_up(&self, shard: ShardId, lookup: Lookup) -> BoxFuture<'_, Result<Option<u64>, NoReplica>> {
         let (Lookup::RosterIndex { buyer, .. }
         | Lookup::TurnEnd { buyer, .. }
         | Lookup::Home { buyer, .. }
@@ -178,20 +167,13 @@ impl SaleBackend for FrontBackend {
         if !self.cores.has_current() {
             miss("core", self.cores.why_unusable());
         } else if self.router().is_none() {
-            miss(
-                "core",
-                "the cluster has not registered its nodes yet".to_owned(),
-            );
+            miss("core", "the cluster has not registered its nodes yet".to_owned());
         }
         if let Some(tls) = &self.peer_tls
             && let Err(error) = tls.check_own_certificate()
         {
             miss("certificate", error.to_string());
         }
-        if missing.is_empty() {
-            Ok(())
-        } else {
-            Err(missing)
-        }
+        if missing.is_empty() { Ok(()) } else { Err(missing) }
     }
 }

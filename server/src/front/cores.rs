@@ -127,10 +127,7 @@ impl Cores {
     /// Why [`Self::has_current`] is false, node by node.
     pub(super) fn why_unusable(&self) -> String {
         let known = self.known();
-        let reasons = known
-            .states
-            .iter()
-            .filter_map(|(node, state)| state.problem(*node));
+        let reasons = known.states.iter().filter_map(|(node, state)| state.problem(*node));
         reasons.collect::<Vec<_>>().join("; ")
     }
 
@@ -165,17 +162,12 @@ impl Cores {
     async fn ask(&self, node: u64) -> u64 {
         // A link takes a moment after the start.
         for _ in 0..LINK_WAITS_MAX {
-            if self.client.is_connected(node)
-                || self.known().states.get(&node) != Some(&not_asked())
-            {
+            if self.client.is_connected(node) || self.known().states.get(&node) != Some(&not_asked()) {
                 break;
             }
             tokio::time::sleep(LINK_WAIT).await;
         }
-        let state = self
-            .state_of(node)
-            .await
-            .unwrap_or_else(CoreState::Unusable);
+        let state = self.state_of(node).await.unwrap_or_else(CoreState::Unusable);
         if let Some(known) = self.write().states.get_mut(&node) {
             let is_news = *known != state;
             match state.problem(node).filter(|_| is_news) {
@@ -185,11 +177,7 @@ impl Cores {
             }
             *known = state;
         }
-        let interval = if self.has_current() {
-            INTERVAL
-        } else {
-            SHORT_INTERVAL
-        };
+        let interval = if self.has_current() { INTERVAL } else { SHORT_INTERVAL };
         tokio::time::sleep(interval).await;
         node
     }
@@ -197,9 +185,7 @@ impl Cores {
     async fn state_of(&self, node: u64) -> Result<CoreState, String> {
         let kind = Some(Kind::Status(v1::Empty {}));
         let asked_ms = self.clock.now_ms();
-        let answer = self
-            .client
-            .query(node, wire::bytes(&v1::FrontQuery { kind }), TIMEOUT);
+        let answer = self.client.query(node, wire::bytes(&v1::FrontQuery { kind }), TIMEOUT);
         let answer = tokio::select! {
             biased;
             answer = answer => answer.map_err(|error| error.to_string())?,
@@ -224,8 +210,7 @@ impl Cores {
         let is_stale = system.age_ms > STALENESS_MS_MAX;
         if !is_stale {
             self.set_clock(status.now_ms, asked_ms);
-            self.has_disk_space
-                .store(status.has_disk_space, Ordering::Relaxed);
+            self.has_disk_space.store(status.has_disk_space, Ordering::Relaxed);
             self.adopt(cluster, system.index, &status.leaders);
         }
         Ok(if status.is_ready {

@@ -71,11 +71,7 @@ impl EndedSessions {
     }
 }
 
-async fn ask(
-    client: &FrontClient,
-    node: u64,
-    from_ms: u64,
-) -> Result<(Vec<SessionId>, u64), String> {
+async fn ask(client: &FrontClient, node: u64, from_ms: u64) -> Result<(Vec<SessionId>, u64), String> {
     let kind = Some(Kind::EndedSessions(v1::EndedSessionsQuery { from_ms }));
     let answer = client.query(node, wire::bytes(&v1::FrontQuery { kind }), TIMEOUT);
     let answer = answer.await.map_err(|error| error.to_string())?;

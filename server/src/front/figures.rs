@@ -21,8 +21,7 @@ pub(crate) struct FrontFigures {
 impl FrontFigures {
     pub(crate) fn register(&self, registry: &mut Registry) {
         let front = registry.sub_registry_with_prefix("usher_front");
-        let mut gauge =
-            |name, help, value| front.register(name, help, ConstGauge::new(value as i64));
+        let mut gauge = |name, help, value| front.register(name, help, ConstGauge::new(value as i64));
         gauge("core_nodes", "Core nodes of the cluster", self.core_nodes);
         let help = "Core nodes that answer this front and are ready";
         gauge("core_nodes_ready", help, self.core_nodes_ready);

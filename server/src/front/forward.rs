@@ -47,11 +47,7 @@ pub(super) struct ForwardCounts {
 }
 
 impl Forwarder {
-    pub(super) fn new(
-        client: FrontClient,
-        cores: Arc<Cores>,
-        ended_sessions: Arc<EndedSessions>,
-    ) -> Self {
+    pub(super) fn new(client: FrontClient, cores: Arc<Cores>, ended_sessions: Arc<EndedSessions>) -> Self {
         Self {
             client,
             cores,
@@ -60,11 +56,7 @@ impl Forwarder {
         }
     }
 
-    async fn send(
-        &self,
-        request: Request,
-        client: Option<AddressBlock>,
-    ) -> Result<Response, Problem> {
+    async fn send(&self, request: Request, client: Option<AddressBlock>) -> Result<Response, Problem> {
         let (mut parts, body) = request.into_parts();
         let is_safe = parts.method.is_safe();
         if is_safe {
@@ -107,7 +99,8 @@ impl Forwarder {
                 confirmation.send(body);
                 return self.unless_silent(node, response(inbound)).await.map_err(|error| {
                     tracing::debug!(node, error, "lost a forwarded request");
-                    let detail = "the connection to a core node was lost; repeat the request with the same Idempotency-Key";
+                    let detail =
+                        "the connection to a core node was lost; repeat the request with the same Idempotency-Key";
                     Problem::new(Code::OUTCOME_UNKNOWN, detail).retry_after_s(1)
                 });
             }
@@ -122,11 +115,7 @@ impl Forwarder {
         Err(Problem::new(Code::NOT_READY, "this front reaches no core node").retry_after_s(1))
     }
 
-    async fn unless_silent<T>(
-        &self,
-        node: u64,
-        work: impl Future<Output = Result<T, String>>,
-    ) -> Result<T, String> {
+    async fn unless_silent<T>(&self, node: u64, work: impl Future<Output = Result<T, String>>) -> Result<T, String> {
         tokio::select! {
             biased;
             done = work => done,
@@ -150,11 +139,7 @@ impl CoreNodes for Forwarder {
         self.ended_sessions.contains(session)
     }
 
-    fn forward(
-        &self,
-        request: Request,
-        client: Option<AddressBlock>,
-    ) -> BoxFuture<'_, Result<Response, Problem>> {
+    fn forward(&self, request: Request, client: Option<AddressBlock>) -> BoxFuture<'_, Result<Response, Problem>> {
         Box::pin(async move {
             let response = self.send(request, client).await;
             let count = match response {

@@ -60,10 +60,7 @@ pub struct FrontPlatform {
 pub struct Front {
     config: Config,
     state: AppState,
-    #[cfg_attr(
-        madsim,
-        expect(dead_code, reason = "only a front with real sockets is drained")
-    )]
+    #[cfg_attr(madsim, expect(dead_code, reason = "only a front with real sockets is drained"))]
     backend: Arc<FrontBackend>,
     _tasks: RemoteHandle<((), (), ())>,
     _visit_reports: BackgroundTask,
@@ -92,13 +89,7 @@ impl Front {
         for setting in config.ignored_by_front() {
             tracing::warn!(setting, "a front ignores this setting");
         }
-        let (options, _) = node_config(
-            &config,
-            Vec::new(),
-            version::NEWEST,
-            peer_tls.clone(),
-            instruments,
-        );
+        let (options, _) = node_config(&config, Vec::new(), version::NEWEST, peer_tls.clone(), instruments);
         let client = FrontClient::new(options, clock.clone(), &*entropy);
         let views = Arc::new(Views::new(clock.clone()));
         let (fingerprint, peers) = (key_fingerprint(&config)?, config.peer_map().into_keys());
@@ -110,12 +101,7 @@ impl Front {
             digests(&config)?,
             peers,
         ));
-        let updates = view_updates::run(
-            client.clone(),
-            cores.clone(),
-            views.clone(),
-            entropy.next_u64(),
-        );
+        let updates = view_updates::run(client.clone(), cores.clone(), views.clone(), entropy.next_u64());
         let (ended, affinity) = (Arc::new(EndedSessions::default()), entropy.next_u64());
         let endings = Arc::clone(&ended).follow(client.clone(), cores.clone(), clock, affinity);
         let (tasks, handle) = join3(cores.clone().run(), updates, endings).remote_handle();
@@ -130,10 +116,7 @@ impl Front {
             peer_tls,
             draining: watch::channel(false).0,
         });
-        let state = AppState::of_front(
-            front_context(&config, backend.clone(), &providers)?,
-            forwarder.clone(),
-        );
+        let state = AppState::of_front(front_context(&config, backend.clone(), &providers)?, forwarder.clone());
         let (checked, alarms) = (backend.clone(), state.alarms.clone());
         alarms.add_check(move || admin::alarm_checks(&checked));
         let (measured, role) = (backend.clone(), config.role);
@@ -148,9 +131,7 @@ impl Front {
             async move {
                 let nodes = backend.cores.in_order(affinity);
                 let node = *nodes.first().ok_or("no core node is usable")?;
-                let asked = backend
-                    .client
-                    .query(node, query, incident_reports::INTERVAL);
+                let asked = backend.client.query(node, query, incident_reports::INTERVAL);
                 asked.await.map_err(|error| error.to_string())
             }
         };
@@ -202,8 +183,7 @@ pub fn serve_front(
         let front = Front::start(config, platform, providers, instruments, setup.peer_tls())?;
         let tls = setup.finish(&front.state);
         let (public, admin) = (front.routes(), front.admin_router());
-        let listeners =
-            Listeners::open(&front.config, &front.state, tls.as_ref(), public, admin).await?;
+        let listeners = Listeners::open(&front.config, &front.state, tls.as_ref(), public, admin).await?;
         tracing::info!(http = %front.config.http, admin = %front.config.admin, "serving as a front");
         report(ServerState::Serving);
         stop.await;

@@ -18,12 +18,7 @@ const TIMEOUT: Duration = Duration::from_secs(2);
 const AGE_MAX: Duration = Duration::from_secs(2);
 
 /// Runs until it is dropped. Fronts begin with a random `affinity`, which spreads them over the core nodes.
-pub(super) async fn run(
-    client: FrontClient,
-    cores: Arc<Cores>,
-    views: Arc<Views>,
-    mut affinity: u64,
-) {
+pub(super) async fn run(client: FrontClient, cores: Arc<Cores>, views: Arc<Views>, mut affinity: u64) {
     let mut logged = None;
     loop {
         tokio::time::sleep(INTERVAL).await;
@@ -42,11 +37,7 @@ pub(super) async fn run(
                 let error = answer.and_then(|it| views.update(it, asked_ms)).err();
                 let error = error.map(|error| error.to_string());
                 if error.is_some() && error != logged {
-                    tracing::error!(
-                        node,
-                        error,
-                        "cannot read a view: is this front's release too old?"
-                    );
+                    tracing::error!(node, error, "cannot read a view: is this front's release too old?");
                     logged = error;
                 }
                 if views.age().is_none_or(|age| age <= AGE_MAX) {

@@ -80,12 +80,7 @@ impl ShardView {
         }
     }
 
-    fn update(
-        &mut self,
-        record: &EventRecord,
-        wire: v1::ShardView,
-        asked_ms: u64,
-    ) -> Result<(), DecodeError> {
+    fn update(&mut self, record: &EventRecord, wire: v1::ShardView, asked_ms: u64) -> Result<(), DecodeError> {
         let v1::ReplicaAge { index, age_ms } = required(wire.age, "age")?;
         if !wire.is_unchanged {
             for section in wire.sections {
@@ -113,11 +108,7 @@ impl ShardView {
 impl EventView {
     fn known(&self, now_ms: u64) -> v1::KnownView {
         let mut revisions = vec![0; self.record.plan.sections.len()];
-        for section in self
-            .shards
-            .values()
-            .flat_map(|it| it.seats.view().sections())
-        {
+        for section in self.shards.values().flat_map(|it| it.seats.view().sections()) {
             revisions[usize::from(section.key().section.0)] = section.revision();
         }
         let shards = self.shards.iter().map(|(shard, view)| v1::KnownShard {
@@ -247,11 +238,7 @@ impl Views {
         });
         let known = state.events.values().map(|view| view.known(now_ms));
         let events: Vec<_> = known.chain(new).collect();
-        let plans = state
-            .catalogue
-            .documents()
-            .iter()
-            .map(|(id, _)| id.encode());
+        let plans = state.catalogue.documents().iter().map(|(id, _)| id.encode());
         (!events.is_empty()).then(|| v1::ViewsQuery {
             events,
             system_index: state.system_index,
@@ -293,22 +280,12 @@ impl Views {
         result
     }
 
-    fn update_view(
-        &self,
-        event: EventId,
-        shards: Vec<v1::ShardView>,
-        asked_ms: u64,
-    ) -> Result<(), DecodeError> {
+    fn update_view(&self, event: EventId, shards: Vec<v1::ShardView>, asked_ms: u64) -> Result<(), DecodeError> {
         required(self.write().events.get_mut(&event), "excerpt")?.update(shards, asked_ms)
     }
 
     /// The new view is made before the lock is taken.
-    fn replace_view(
-        &self,
-        event: EventId,
-        wire: v1::EventView,
-        asked_ms: u64,
-    ) -> Result<(), DecodeError> {
+    fn replace_view(&self, event: EventId, wire: v1::EventView, asked_ms: u64) -> Result<(), DecodeError> {
         let excerpt = wire::decode_excerpt(wire.excerpt)?;
         let record = required(excerpt.event(event), "event")?.clone();
         let chart = record.details.chart;
@@ -358,7 +335,6 @@ impl State {
 
     fn drop_unused(&mut self) {
         let events = &self.events;
-        self.catalogue
-            .retain_adopted(|event| events.contains_key(&event));
+        self.catalogue.retain_adopted(|event| events.contains_key(&event));
     }
 }

@@ -52,12 +52,7 @@ pub(super) struct Admitted {
 
 impl Admission {
     /// Admits this number of connections to `routes`.
-    pub(super) fn new(
-        routes: Routes,
-        api: AppState,
-        connections_max: usize,
-        limits_clients: bool,
-    ) -> Self {
+    pub(super) fn new(routes: Routes, api: AppState, connections_max: usize, limits_clients: bool) -> Self {
         let heads = HeadBudget::for_connections(connections_max);
         let refused = |problem| Terms {
             routes: api::refusing_router(api.clone(), problem).into(),

@@ -72,8 +72,7 @@ fn read(files: &HttpsFiles) -> Result<Loaded, TlsError> {
         path: path.to_owned(),
         reason,
     };
-    let contents =
-        |path: &std::path::Path| std::fs::read(path).map_err(|why| error(path, why.to_string()));
+    let contents = |path: &std::path::Path| std::fs::read(path).map_err(|why| error(path, why.to_string()));
     let bytes = [contents(&files.cert)?, contents(&files.key)?];
     let chain: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(&bytes[0]).collect();
     let chain = chain.map_err(|why| error(&files.cert, why.to_string()))?;

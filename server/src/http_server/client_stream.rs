@@ -49,11 +49,7 @@ impl<S> ClientStream<S> {
     }
 
     /// Starts or checks the time-out of a write that has returned `written`.
-    fn limit_time<T>(
-        &mut self,
-        written: Poll<io::Result<T>>,
-        cx: &mut Context<'_>,
-    ) -> Poll<io::Result<T>> {
+    fn limit_time<T>(&mut self, written: Poll<io::Result<T>>, cx: &mut Context<'_>) -> Poll<io::Result<T>> {
         if written.is_ready() {
             self.write_timeout = None;
             return written;
@@ -68,21 +64,13 @@ impl<S> ClientStream<S> {
 }
 
 impl<S: AsyncRead + Unpin> AsyncRead for ClientStream<S> {
-    fn poll_read(
-        mut self: Pin<&mut Self>,
-        cx: &mut Context<'_>,
-        buffer: &mut ReadBuf<'_>,
-    ) -> Poll<io::Result<()>> {
+    fn poll_read(mut self: Pin<&mut Self>, cx: &mut Context<'_>, buffer: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
         Pin::new(&mut self.stream).poll_read(cx, buffer)
     }
 }
 
 impl<S: AsyncRead + AsyncWrite + Unpin> AsyncWrite for ClientStream<S> {
-    fn poll_write(
-        mut self: Pin<&mut Self>,
-        cx: &mut Context<'_>,
-        bytes: &[u8],
-    ) -> Poll<io::Result<usize>> {
+    fn poll_write(mut self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
         let written = Pin::new(&mut self.stream).poll_write(cx, bytes);
         self.limit_time(written, cx)
     }
@@ -148,9 +136,7 @@ mod tests {
         let (stream, _client) = duplex(100);
         let mut stream = ClientStream::new(stream, Duration::from_millis(50), stop.clone());
         let written = tokio::time::timeout(HANG, stream.write_all(&response)).await;
-        let error = written
-            .expect("it does not wait for ever")
-            .expect_err("a time-out");
+        let error = written.expect("it does not wait for ever").expect_err("a time-out");
         assert_eq!(error.kind(), io::ErrorKind::TimedOut);
 
         let (stream, mut client) = duplex(100);
@@ -162,10 +148,7 @@ mod tests {
                 read += client.read(&mut buffer).await.expect("an open stream");
             }
         });
-        stream
-            .write_all(&response)
-            .await
-            .expect("everything is read");
+        stream.write_all(&response).await.expect("everything is read");
         reading.await.expect("no panic");
     }
 
@@ -183,9 +166,6 @@ mod tests {
         let (stream, _client) = duplex(100);
         let mut stream = ClientStream::new(stream, HANG, stop);
         stopping.publish(true);
-        stream
-            .shutdown()
-            .await
-            .expect("closed although the client does not");
+        stream.shutdown().await.expect("closed although the client does not");
     }
 }

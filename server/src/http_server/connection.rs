@@ -67,9 +67,7 @@ where
             let status = response.status();
             head.expect_next();
             // A large head's permit returns when the connection ends. After an error, the rest of a large body is probably unread.
-            if has_large_head
-                || has_large_body && (status.is_client_error() || status.is_server_error())
-            {
+            if has_large_head || has_large_body && (status.is_client_error() || status.is_server_error()) {
                 let close = HeaderValue::from_static("close");
                 response.headers_mut().insert(header::CONNECTION, close);
             }

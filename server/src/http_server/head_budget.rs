@@ -75,11 +75,7 @@ impl<S> Metered<S> {
 }
 
 impl<S: AsyncRead + Unpin> AsyncRead for Metered<S> {
-    fn poll_read(
-        mut self: Pin<&mut Self>,
-        cx: &mut Context<'_>,
-        buffer: &mut ReadBuf<'_>,
-    ) -> Poll<io::Result<()>> {
+    fn poll_read(mut self: Pin<&mut Self>, cx: &mut Context<'_>, buffer: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
         let this = &mut *self;
         let counts = this.permit.is_none() && !this.head.is_complete.load(Ordering::Relaxed);
         let mut allowed = SMALL_BYTES_MAX;
@@ -104,11 +100,7 @@ impl<S: AsyncRead + Unpin> AsyncRead for Metered<S> {
 }
 
 impl<S: AsyncWrite + Unpin> AsyncWrite for Metered<S> {
-    fn poll_write(
-        mut self: Pin<&mut Self>,
-        cx: &mut Context<'_>,
-        bytes: &[u8],
-    ) -> Poll<io::Result<usize>> {
+    fn poll_write(mut self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
         Pin::new(&mut self.stream).poll_write(cx, bytes)
     }
 
@@ -150,10 +142,7 @@ mod tests {
             large.push(stream);
         }
         let refused = budget.meter(repeat(b'a')).read_exact(&mut bytes).await;
-        assert_eq!(
-            refused.expect_err("no permit").kind(),
-            io::ErrorKind::OutOfMemory
-        );
+        assert_eq!(refused.expect_err("no permit").kind(), io::ErrorKind::OutOfMemory);
 
         let mut buyer = budget.meter(repeat(b'a'));
         for _ in 0..3 {

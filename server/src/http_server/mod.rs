@@ -88,9 +88,7 @@ impl HttpServer {
     pub(super) async fn run(self, routes: Routes, api: AppState, mut stop: Receiver<bool>) {
         let kind = Arc::new(self.kind);
         let mut admission = match &*kind {
-            Kind::Public {
-                connections_max, ..
-            } => Admission::new(routes, api, *connections_max, true),
+            Kind::Public { connections_max, .. } => Admission::new(routes, api, *connections_max, true),
             Kind::Admin(_) => {
                 let max = ADMIN_CONNECTIONS_MAX.min(open_files_max() / 20);
                 Admission::new(routes, api, max, false)
@@ -150,13 +148,7 @@ async fn drain(mut connections: JoinSet<()>) {
     }
 }
 
-async fn serve_operator(
-    stream: TcpStream,
-    peer: IpAddr,
-    tls: &AdminTls,
-    terms: Terms,
-    stop: Receiver<bool>,
-) {
+async fn serve_operator(stream: TcpStream, peer: IpAddr, tls: &AdminTls, terms: Terms, stop: Receiver<bool>) {
     match accept(&tls.tls, stream).await {
         Ok(secured) => {
             let certificate = secured.client_certificate();

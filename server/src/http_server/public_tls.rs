@@ -30,16 +30,9 @@ impl PublicTls {
     }
 
     /// `None` if the client does not complete the handshake. That is common on the internet, and not logged.
-    pub(super) async fn accept(
-        &self,
-        stream: TcpStream,
-        budget: &HeadBudget,
-    ) -> Option<TlsStream<Metered<TcpStream>>> {
+    pub(super) async fn accept(&self, stream: TcpStream, budget: &HeadBudget) -> Option<TlsStream<Metered<TcpStream>>> {
         let handshake = self.0.accept(budget.meter(stream));
-        let mut secured = tokio::time::timeout(HANDSHAKE_TIMEOUT, handshake)
-            .await
-            .ok()?
-            .ok()?;
+        let mut secured = tokio::time::timeout(HANDSHAKE_TIMEOUT, handshake).await.ok()?.ok()?;
         secured.get_mut().0.end_handshake();
         Some(secured)
     }

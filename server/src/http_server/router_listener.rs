@@ -42,11 +42,7 @@ impl RouterListener {
     ///
     /// # Errors
     /// The address is in use, or not permitted.
-    pub async fn open(
-        addr: SocketAddr,
-        tls: Option<Arc<PublicTls>>,
-        router: Router,
-    ) -> Result<Self, ListenError> {
+    pub async fn open(addr: SocketAddr, tls: Option<Arc<PublicTls>>, router: Router) -> Result<Self, ListenError> {
         Ok(Self::start(bind(addr).await?, tls, router))
     }
 
@@ -61,10 +57,7 @@ impl RouterListener {
         let (stopping, stop) = watch::channel(false);
         let mut accepting = JoinSet::new();
         accepting.spawn(accept(listener, tls, terms, stop));
-        Self {
-            accepting,
-            stopping,
-        }
+        Self { accepting, stopping }
     }
 
     /// Releases the address, without waiting for pending requests.

@@ -29,12 +29,7 @@ impl HttpThreads {
     /// # Errors
     /// The system has no threads or open files left.
     pub(crate) fn start(office_threads: &OfficeThreads) -> io::Result<Self> {
-        let start = |name: &str| {
-            Builder::new_multi_thread()
-                .thread_name(name)
-                .enable_all()
-                .build()
-        };
+        let start = |name: &str| Builder::new_multi_thread().thread_name(name).enable_all().build();
         let mut threads = Self {
             listener: Some(start("http")?),
             office: None,
@@ -44,23 +39,14 @@ impl HttpThreads {
         Ok(threads)
     }
 
-    pub(crate) fn spawn<T: Send + 'static>(
-        &self,
-        task: impl Future<Output = T> + Send + 'static,
-    ) -> JoinHandle<T> {
-        let runtime = self
-            .listener
-            .as_ref()
-            .expect("taken only when it is dropped");
+    pub(crate) fn spawn<T: Send + 'static>(&self, task: impl Future<Output = T> + Send + 'static) -> JoinHandle<T> {
+        let runtime = self.listener.as_ref().expect("taken only when it is dropped");
         runtime.spawn(task)
     }
 
     /// Runs tasks on these threads for as long as they exist.
     pub(crate) fn spawner(&self) -> Box<dyn Fn(BoxFuture<'static, ()>) + Send + Sync> {
-        let runtime = self
-            .listener
-            .as_ref()
-            .expect("taken only when it is dropped");
+        let runtime = self.listener.as_ref().expect("taken only when it is dropped");
         let handle = runtime.handle().clone();
         Box::new(move |task| drop(handle.spawn(task)))
     }
@@ -69,10 +55,7 @@ impl HttpThreads {
 impl Drop for HttpThreads {
     fn drop(&mut self) {
         // Dropping a runtime waits for its threads, which tokio forbids in an asynchronous task.
-        for runtime in [self.listener.take(), self.office.take()]
-            .into_iter()
-            .flatten()
-        {
+        for runtime in [self.listener.take(), self.office.take()].into_iter().flatten() {
             runtime.shutdown_background();
         }
     }

@@ -79,11 +79,7 @@ async fn end_orders(context: &Context, lead: &Leadership, shard: ShardId) {
             };
             if ledger.payment_calls_under_way(ledger.now()) < CALLS_MAX {
                 let orders = context.in_turns_by_house(ledger.orders_to_end());
-                orders
-                    .take(LOOKED_AT_MAX)
-                    .filter(may_end)
-                    .take(BATCH_MAX)
-                    .collect()
+                orders.take(LOOKED_AT_MAX).filter(may_end).take(BATCH_MAX).collect()
             } else {
                 Vec::new()
             }
@@ -116,11 +112,7 @@ async fn end_orders(context: &Context, lead: &Leadership, shard: ShardId) {
             propose(client, shard, &command).await;
         });
         join_all(ended).await;
-        let pause = if due.is_empty() {
-            PAUSE
-        } else {
-            PAUSE_BETWEEN_BATCHES
-        };
+        let pause = if due.is_empty() { PAUSE } else { PAUSE_BETWEEN_BATCHES };
         tokio::time::sleep(pause).await;
     }
 }
@@ -129,12 +121,7 @@ async fn refund_exchanges(context: &Context) {
     loop {
         tokio::time::sleep(PAUSE).await;
         let mut waiting = Vec::new();
-        for shard in context
-            .backend
-            .router()
-            .into_iter()
-            .flat_map(|it| it.shards())
-        {
+        for shard in context.backend.router().into_iter().flat_map(|it| it.shards()) {
             match read(&*context.backend, shard, |ledger, _| {
                 cancelled_exchange::waiting(ledger)
             }) {

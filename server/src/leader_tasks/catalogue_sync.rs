@@ -89,9 +89,7 @@ impl LeaderTask for CatalogueSync {
     fn run(&self, lead: Leadership) -> BoxFuture<'static, ()> {
         let replicas = self.replicas.clone();
         Box::pin(async move {
-            let (Some(shard), Some(mut applied)) =
-                (ledger_shard(lead.group), lead.client.applied(SYSTEM_GROUP))
-            else {
+            let (Some(shard), Some(mut applied)) = (ledger_shard(lead.group), lead.client.applied(SYSTEM_GROUP)) else {
                 return;
             };
             // The catalogue's revision at which the shard lacked nothing.
@@ -144,11 +142,7 @@ async fn install(client: &Client, shard: ShardId, install: &Install) -> bool {
     let outcome = propose(client, shard, &command).await;
     match outcome {
         Some(Ok(Acceptance::EventInstalled) | Err(Rejection::VersionOld)) => {
-            let installed = CatalogueCommand::RecordInstalled {
-                event,
-                shard,
-                version,
-            };
+            let installed = CatalogueCommand::RecordInstalled { event, shard, version };
             let bytes = catalogue::codec::encode_command(&installed);
             let recorded = client.propose(SYSTEM_GROUP, bytes, PROPOSAL_TIMEOUT);
             recorded.await.is_ok()

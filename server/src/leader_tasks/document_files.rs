@@ -31,10 +31,7 @@ impl LeaderTask for DocumentFilesTask {
                         tracing::info!(count, "hall plans and pictures were moved into files")
                     }
                     Err(problem) => {
-                        tracing::info!(
-                            ?problem,
-                            "hall plans and pictures are moved into files later"
-                        );
+                        tracing::info!(?problem, "hall plans and pictures are moved into files later");
                         tokio::time::sleep(PAUSE_AFTER_FAILURE).await;
                     }
                 }

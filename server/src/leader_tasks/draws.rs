@@ -42,9 +42,8 @@ impl UpcomingDraws {
         replicas.catalogue.read(|catalogue, _, _| {
             if self.revision != revision && !replicas.catalogue.is_discarded() {
                 let plans = catalogue.events().map(|record| &record.plan);
-                let drawn_here = plans.filter(|plan| {
-                    plan.rules.waiting_room_shard == shard && plan.rules.public_draw().is_some()
-                });
+                let drawn_here =
+                    plans.filter(|plan| plan.rules.waiting_room_shard == shard && plan.rules.public_draw().is_some());
                 self.events = drawn_here.map(|plan| plan.event).collect();
                 self.revision = revision;
             }
@@ -79,8 +78,7 @@ impl LeaderTask for DrawTask {
             let mut upcoming = UpcomingDraws::default();
             loop {
                 upcoming.follow_catalogue(&replicas, shard);
-                let Ok(pending) = read(&*backend, shard, |ledger, _| upcoming.pending(ledger))
-                else {
+                let Ok(pending) = read(&*backend, shard, |ledger, _| upcoming.pending(ledger)) else {
                     lead.client.wait_for_round(PAUSE).await;
                     continue;
                 };

@@ -90,10 +90,7 @@ impl MailTask {
             let known = read_people(backend, |people, _| people.mail_time_ms());
             if known.is_none_or(|known| known.abs_diff(ms) > known / 5 + 1) {
                 let command = PeopleCommand::SetMailTime { ms };
-                if let Err(error) = backend
-                    .propose_people(None, command, PROPOSAL_TIMEOUT)
-                    .await
-                {
+                if let Err(error) = backend.propose_people(None, command, PROPOSAL_TIMEOUT).await {
                     tracing::debug!(%error, "the time per email is recorded later");
                 }
             }

@@ -67,14 +67,8 @@ async fn propose(client: &Client, shard: ShardId, command: &Command) -> Option<l
 ///
 /// # Errors
 /// See [`ProposeError`] for which errors mean "not applied".
-async fn try_propose(
-    client: &Client,
-    shard: ShardId,
-    command: &Command,
-) -> Result<ledger::Outcome, ProposeError> {
+async fn try_propose(client: &Client, shard: ShardId, command: &Command) -> Result<ledger::Outcome, ProposeError> {
     let bytes = proto::encode_command(command);
-    let committed = client
-        .propose(u32::from(shard.0), bytes, PROPOSAL_TIMEOUT)
-        .await?;
+    let committed = client.propose(u32::from(shard.0), bytes, PROPOSAL_TIMEOUT).await?;
     proto::decode_outcome(&committed.outcome).map_err(|_| ProposeError::OutcomeUnknown)
 }

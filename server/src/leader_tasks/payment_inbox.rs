@@ -35,17 +35,11 @@ impl LeaderTask for PaymentInboxTask {
                 return;
             }
             // With the keys of another cluster, no call would be recognized.
-            let checked =
-                origin_cluster::wait_and_check(&lead.client, &replicas.catalogue, &config);
+            let checked = origin_cluster::wait_and_check(&lead.client, &replicas.catalogue, &config);
             if config.origin_cluster_id() != config.cluster_id && checked.await.is_err() {
                 return;
             }
-            join3(
-                serve_inbox(&context),
-                serve_doubts(&context),
-                run_voiding(&context),
-            )
-            .await;
+            join3(serve_inbox(&context), serve_doubts(&context), run_voiding(&context)).await;
         })
     }
 }

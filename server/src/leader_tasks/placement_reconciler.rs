@@ -15,8 +15,7 @@ use tokio::time::Instant;
 
 use crate::machines::Replicas;
 use crate::membership::{
-    LeaderCooldown, READINESS_LIMITS, ReconcilerStatus, apply_step, defer_for_facts,
-    defer_removals, observe_cluster,
+    LeaderCooldown, READINESS_LIMITS, ReconcilerStatus, apply_step, defer_for_facts, defer_removals, observe_cluster,
 };
 use crate::node_config::StepObserver;
 
@@ -56,9 +55,7 @@ impl LeaderTask for PlacementReconciler {
                     Pause::Fixed(pause) => tokio::time::sleep(pause).await,
                     Pause::UntilRegistryChange(pause_max) => {
                         // Most entries are sign-ins, and each observation asks the leaders of all groups.
-                        let changed = reconciler
-                            .replicas
-                            .next_catalogue_revision(&mut applied, seen);
+                        let changed = reconciler.replicas.next_catalogue_revision(&mut applied, seen);
                         let _ = tokio::time::timeout(pause_max, changed).await;
                     }
                 }

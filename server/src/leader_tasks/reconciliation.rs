@@ -36,8 +36,7 @@ impl LeaderTask for ReconciliationTask {
                 return;
             };
             // With the keys of another cluster, no payment would be recognized.
-            let checked =
-                origin_cluster::wait_and_check(&lead.client, &replicas.catalogue, &config);
+            let checked = origin_cluster::wait_and_check(&lead.client, &replicas.catalogue, &config);
             if config.origin_cluster_id() != config.cluster_id && checked.await.is_err() {
                 return;
             }
@@ -53,11 +52,7 @@ impl LeaderTask for ReconciliationTask {
                         match after_sale::restore::repair_shards(&context, &bank).await {
                             Ok(()) => (waits, is_compared) = (WaitRecorder::default(), true),
                             Err(RepairWait { cause, problem }) => {
-                                tracing::warn!(
-                                    cause,
-                                    ?problem,
-                                    "the repair of a shard has to wait"
-                                );
+                                tracing::warn!(cause, ?problem, "the repair of a shard has to wait");
                                 waits.note(&context, cause, start).await;
                                 tokio::time::sleep(REPAIR_PAUSE).await;
                             }
@@ -70,17 +65,12 @@ impl LeaderTask for ReconciliationTask {
                         match bank.compare().await {
                             Ok(()) => is_compared = true,
                             Err(problem) => {
-                                tracing::warn!(
-                                    ?problem,
-                                    "the comparison of bank records has to wait"
-                                );
+                                tracing::warn!(?problem, "the comparison of bank records has to wait");
                                 tokio::time::sleep(REPAIR_PAUSE).await;
                             }
                         }
                     } else {
-                        let wait = match after_sale::restore::reconcile(&context, &mut reports)
-                            .await
-                        {
+                        let wait = match after_sale::restore::reconcile(&context, &mut reports).await {
                             Ok(None) => continue,
                             Ok(Some(wait)) => wait,
                             Err(problem) => {

@@ -84,11 +84,7 @@ pub async fn apply_step(
             if !ledgers.all(|ledger| ledger.is_some_and(is_told)) {
                 return Err("they do not know the cluster version yet".to_owned());
             }
-            propose(
-                client,
-                &CatalogueCommand::FinishNewShards { shards: *shards },
-            )
-            .await?;
+            propose(client, &CatalogueCommand::FinishNewShards { shards: *shards }).await?;
             probes::reached(probes::Mark::ShardsAdded);
             return Ok(());
         }
@@ -126,20 +122,13 @@ pub async fn apply_step(
 }
 
 /// Checks that a node has applied the log, not only stored it. As the leader it would accept no command until then.
-async fn confirm_applied(
-    client: &Client,
-    observed: &ClusterObservation,
-    group: u32,
-    node: u64,
-) -> Result<(), String> {
+async fn confirm_applied(client: &Client, observed: &ClusterObservation, group: u32, node: u64) -> Result<(), String> {
     let last_log = observed
         .groups
         .get(&group)
         .and_then(Option::as_ref)
         .map_or(0, |it| it.last_log);
-    let replica = client
-        .describe_replica(node, group, LEADER_TRANSFER_TIMEOUT)
-        .await;
+    let replica = client.describe_replica(node, group, LEADER_TRANSFER_TIMEOUT).await;
     let replica = replica.map_err(|error| error.to_string())?;
     if replica.is_quarantined {
         return Err(format!("the replica of node {node} is quarantined"));
@@ -153,11 +142,7 @@ async fn confirm_applied(
 
 /// Checks that the observed placement is the present one. By a later one, a shard node may be about to close the replica that would
 /// get a vote.
-async fn confirm_placement(
-    client: &Client,
-    replicas: &Replicas,
-    observed: &ClusterObservation,
-) -> Result<(), String> {
+async fn confirm_placement(client: &Client, replicas: &Replicas, observed: &ClusterObservation) -> Result<(), String> {
     let caught_up = async {
         let index = client.read_index(SYSTEM_GROUP, STEP_TIMEOUT).await?;
         client.wait_applied(SYSTEM_GROUP, index, STEP_TIMEOUT).await

@@ -11,12 +11,7 @@ pub(crate) fn directory(registry: &Registry) -> Directory {
     let replicas = shards.map(|(group, desired)| {
         let mut replicas = Vec::new();
         let voters = desired.voters.iter().copied();
-        for node in desired
-            .leader
-            .into_iter()
-            .chain(voters)
-            .chain(registry.core_nodes())
-        {
+        for node in desired.leader.into_iter().chain(voters).chain(registry.core_nodes()) {
             if !replicas.contains(&node) {
                 replicas.push(node);
             }
@@ -24,10 +19,7 @@ pub(crate) fn directory(registry: &Registry) -> Directory {
         (*group, replicas)
     });
     Directory {
-        addresses: registry
-            .nodes()
-            .map(|(node, it)| (node, it.peer.clone()))
-            .collect(),
+        addresses: registry.nodes().map(|(node, it)| (node, it.peer.clone())).collect(),
         replicas: replicas.collect(),
     }
 }

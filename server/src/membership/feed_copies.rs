@@ -16,11 +16,7 @@ use super::ClusterObservation;
 const ANSWER_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// Takes the removals that have to wait for facts out of `steps`, and returns the reasons.
-pub async fn defer_for_facts(
-    client: &Client,
-    observed: &ClusterObservation,
-    steps: &mut Vec<Step>,
-) -> Vec<Blocked> {
+pub async fn defer_for_facts(client: &Client, observed: &ClusterObservation, steps: &mut Vec<Step>) -> Vec<Blocked> {
     let mut asked = Vec::new();
     for step in steps.iter() {
         if let Step::RemoveLearner { group, node } = *step
@@ -36,10 +32,7 @@ pub async fn defer_for_facts(
         let stays = |member| observed.registry.state(member) != Some(NodeState::Leaving);
         let fetching = fetching(node, &answers, stays);
         if !fetching.is_empty() {
-            let deferred = [
-                Step::RemoveLearner { group, node },
-                Step::FinishNodeRemoval { node },
-            ];
+            let deferred = [Step::RemoveLearner { group, node }, Step::FinishNodeRemoval { node }];
             steps.retain(|step| !deferred.contains(step));
             blocked.push(Blocked {
                 group: Some(group),

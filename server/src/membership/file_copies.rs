@@ -21,8 +21,7 @@ pub async fn defer_removals(
     steps: &mut Vec<Step>,
 ) -> Vec<Blocked> {
     let is_leaving = |node: &u64| registry.state(*node) == Some(NodeState::Leaving);
-    let (mut leaving, remaining): (Vec<u64>, Vec<u64>) =
-        registry.nodes().map(|(node, _)| node).partition(is_leaving);
+    let (mut leaving, remaining): (Vec<u64>, Vec<u64>) = registry.nodes().map(|(node, _)| node).partition(is_leaving);
     leaving.retain(|node| steps.contains(&last_replica_removal(*node)));
     if leaving.is_empty() {
         return Vec::new();
@@ -31,11 +30,7 @@ pub async fn defer_removals(
     let nodes = leaving.iter().chain(&remaining).copied();
     let asked: Vec<_> = nodes.map(|node| blobs.held_by(node, &keys)).collect();
     let mut of_leaving = join_all(asked).await;
-    let answers: Vec<Vec<bool>> = of_leaving
-        .split_off(leaving.len())
-        .into_iter()
-        .flatten()
-        .collect();
+    let answers: Vec<Vec<bool>> = of_leaving.split_off(leaving.len()).into_iter().flatten().collect();
     let majority = usize::from(registry.placement().replication) / 2 + 1;
     let required = answers.len().max(majority).min(COPIES);
 
@@ -50,10 +45,7 @@ pub async fn defer_removals(
                 files,
                 unavailable,
             };
-            blocked.push(Blocked {
-                group: None,
-                reason,
-            });
+            blocked.push(Blocked { group: None, reason });
         }
     }
     blocked
@@ -66,12 +58,7 @@ pub fn last_replica_removal(node: u64) -> Step {
 }
 
 /// Counts the files with too few copies that the leaving node has or, if it is silent, may have; and those of them that no node can send.
-fn count_lacking(
-    count: usize,
-    leaving: Option<&[bool]>,
-    remaining: &[Vec<bool>],
-    required: usize,
-) -> (usize, usize) {
+fn count_lacking(count: usize, leaving: Option<&[bool]>, remaining: &[Vec<bool>], required: usize) -> (usize, usize) {
     let (mut files, mut unavailable) = (0, 0);
     for file in (0..count).filter(|file| leaving.is_none_or(|held| held[*file])) {
         let copies = remaining.iter().filter(|held| held[file]).count();
@@ -87,10 +74,7 @@ mod tests {
 
     #[test]
     fn a_removal_waits_only_for_files_that_the_leaving_node_may_have() {
-        let remaining = [
-            vec![true, true, false, false],
-            vec![true, false, false, false],
-        ];
+        let remaining = [vec![true, true, false, false], vec![true, false, false, false]];
         let lacking = |leaving: Option<&[bool]>| count_lacking(4, leaving, &remaining, 2);
         assert_eq!(lacking(Some(&[true, true, true, false])), (2, 0));
         assert_eq!(lacking(Some(&[true, false, false, false])), (0, 0));

@@ -59,8 +59,7 @@ impl LeaderCooldown {
         };
         let desired = observed.registry.placement().groups.get(group);
         // With other voters than desired, the leader moves because it is to lose its vote.
-        let returns = desired
-            .is_some_and(|desired| desired.leader == Some(*to) && desired.voters == seen.voters());
+        let returns = desired.is_some_and(|desired| desired.leader == Some(*to) && desired.voters == seen.voters());
         let since = self.leaders.get(group).and_then(|(_, since)| *since);
         returns && since.is_some_and(|since| now.duration_since(since) < COOLDOWN)
     }
@@ -113,10 +112,7 @@ mod tests {
         assert!(cooldown.delays(&observed(1, 2), &RETURN, after(29)));
         assert!(!cooldown.delays(&observed(1, 2), &RETURN, after(30)));
         cooldown.observe(&observed(1, 3), after(31));
-        assert!(
-            cooldown.delays(&observed(1, 3), &RETURN, after(40)),
-            "a new cooldown"
-        );
+        assert!(cooldown.delays(&observed(1, 3), &RETURN, after(40)), "a new cooldown");
         cooldown.observe(&observed(2, 3), after(32));
         assert!(
             !cooldown.delays(&observed(2, 3), &RETURN, after(32)),

@@ -55,9 +55,7 @@ pub async fn observe_cluster(client: &Client, replicas: &Replicas) -> Option<Clu
             let index = described.membership_index;
             observed.membership_indexes.insert(group, index);
         }
-        observed
-            .groups
-            .insert(group, described.and_then(group_observation));
+        observed.groups.insert(group, described.and_then(group_observation));
     }
     Some(observed)
 }

@@ -73,10 +73,7 @@ impl RegistrationTask {
                 sender.publish(Some(reason));
             }
         });
-        Self {
-            _task: task,
-            rejection,
-        }
+        Self { _task: task, rejection }
     }
 
     /// Resolves if the process cannot go on as this node; never otherwise.
@@ -105,9 +102,8 @@ impl Registration {
             return self.check_not_replaced(&client).await;
         }
         let claimed = self.claim(&client).await;
-        let claimed = claimed.map_err(|reason| {
-            Unregistered::Rejected(format!("node {} may not join: {reason}", self.node))
-        })?;
+        let claimed =
+            claimed.map_err(|reason| Unregistered::Rejected(format!("node {} may not join: {reason}", self.node)))?;
         tracing::info!(node = claimed, "registered with the cluster");
         if claimed == self.node {
             client.admit().await.map_err(Unregistered::Rejected)

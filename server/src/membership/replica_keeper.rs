@@ -106,12 +106,7 @@ impl Kept {
         };
         if self.role == NodeRole::Core {
             // A new or restored cluster has no placement yet.
-            wanted.extend(
-                router
-                    .iter()
-                    .flat_map(|it| it.shards())
-                    .map(|it| u32::from(it.0)),
-            );
+            wanted.extend(router.iter().flat_map(|it| it.shards()).map(|it| u32::from(it.0)));
         } else {
             self.node.set_directory(directory(&registry));
         }

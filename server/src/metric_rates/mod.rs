@@ -76,17 +76,11 @@ impl ApiRates {
 /// Sum of a counter's increases over all nodes. A counter that restarted at 0 counts as not increased.
 fn increase(pairs: &[ScrapePair<'_>], count: impl Fn(&Scrape) -> f64) -> f64 {
     let each = pairs.iter();
-    each.map(|pair| (count(pair.now) - count(pair.before)).max(0.0))
-        .sum()
+    each.map(|pair| (count(pair.now) - count(pair.before)).max(0.0)).sum()
 }
 
 /// A percentile of a latency in seconds, from the increase of its histogram `name`; `None` without calls.
-fn percentile(
-    pairs: &[ScrapePair<'_>],
-    name: &str,
-    labels: &[(&str, &str)],
-    percent: f64,
-) -> Option<f64> {
+fn percentile(pairs: &[ScrapePair<'_>], name: &str, labels: &[(&str, &str)], percent: f64) -> Option<f64> {
     let mut bounds: Vec<f64> = pairs
         .iter()
         .flat_map(|pair| pair.now.buckets(name, labels))
@@ -115,9 +109,7 @@ mod tests {
 
     fn pairs<'a>(before: &'a [Scrape], now: &'a [Scrape]) -> Vec<ScrapePair<'a>> {
         let pairs = before.iter().zip(now);
-        pairs
-            .map(|(before, now)| ScrapePair { before, now })
-            .collect()
+        pairs.map(|(before, now)| ScrapePair { before, now }).collect()
     }
 
     #[test]
@@ -141,9 +133,7 @@ mod tests {
         let now = [histogram(149, 250), histogram(48, 50)];
         // Between the scrapes, 97 of 100 requests were fast.
         let both = pairs(&before, &now);
-        let reserve = |pairs: &[ScrapePair<'_>], percent| {
-            percentile(pairs, REQUESTS, &[("kind", "reserve")], percent)
-        };
+        let reserve = |pairs: &[ScrapePair<'_>], percent| percentile(pairs, REQUESTS, &[("kind", "reserve")], percent);
         assert_eq!(reserve(&both, 50.0), Some(0.01));
         assert_eq!(reserve(&both, 99.0), Some(0.5));
         assert_eq!(reserve(&pairs(&now, &now), 50.0), None);
@@ -182,10 +172,7 @@ mod tests {
         assert_eq!(provider, expected);
         // These labels are names of routes.
         for route in ["reserve", "order_pay"] {
-            assert!(
-                api::routes().iter().any(|known| known.name == route),
-                "{route}"
-            );
+            assert!(api::routes().iter().any(|known| known.name == route), "{route}");
         }
     }
 }

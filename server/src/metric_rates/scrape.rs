@@ -30,12 +30,7 @@ impl Scrape {
     }
 
     /// Samples with this name and these labels, by the numeric value of `label`.
-    pub fn by_number(
-        &self,
-        name: &str,
-        label: &str,
-        labels: &[(&str, &str)],
-    ) -> BTreeMap<u32, f64> {
+    pub fn by_number(&self, name: &str, label: &str, labels: &[(&str, &str)]) -> BTreeMap<u32, f64> {
         let samples = self.with(name, labels);
         let numbered = samples.filter_map(|sample| {
             let number = sample.labels.get(label)?.parse().ok()?;
@@ -57,16 +52,10 @@ impl Scrape {
         buckets
     }
 
-    fn with<'a>(
-        &'a self,
-        name: &str,
-        labels: &'a [(&'a str, &'a str)],
-    ) -> impl Iterator<Item = &'a Sample> {
+    fn with<'a>(&'a self, name: &str, labels: &'a [(&'a str, &'a str)]) -> impl Iterator<Item = &'a Sample> {
         let samples = self.0.get(name).into_iter().flatten();
         samples.filter(|sample| {
-            let has = |(name, value): &(&str, &str)| {
-                sample.labels.get(*name).is_some_and(|found| found == value)
-            };
+            let has = |(name, value): &(&str, &str)| sample.labels.get(*name).is_some_and(|found| found == value);
             labels.iter().all(has)
         })
     }
@@ -103,10 +92,7 @@ mod tests {
                     t_bucket{le=\"+Inf\",kind=\"x\"} 9\nt_bucket{le=\"0.5\",kind=\"x\"} 6\n";
         let scrape = Scrape::parse(text);
         assert_eq!(scrape.sum("a_total", &[("status", "201")]), 7.0);
-        assert_eq!(
-            scrape.sum("a_total", &[("route", "x"), ("status", "201")]),
-            3.0
-        );
+        assert_eq!(scrape.sum("a_total", &[("route", "x"), ("status", "201")]), 3.0);
         assert_eq!(scrape.sum("b", &[]), 1.5);
         assert_eq!(scrape.sum("c", &[]), 0.0);
         let lag = scrape.by_number("lag", "shard", &[]);

@@ -16,12 +16,7 @@ struct KindLabel {
 }
 
 pub(crate) fn blob_metrics(blobs: &Blobs, sync: &SyncStatus, registry: &mut Registry) {
-    register(
-        |kind| blobs.usage(kind),
-        blobs.damage_count(),
-        sync,
-        registry,
-    );
+    register(|kind| blobs.usage(kind), blobs.damage_count(), sync, registry);
 }
 
 pub(super) fn register(
@@ -33,13 +28,8 @@ pub(super) fn register(
     let registry = registry.sub_registry_with_prefix("usher");
     let mut add = |name: &str, help: &str, value: &dyn Fn(BlobKind) -> u64| {
         let family = Family::<KindLabel, Gauge>::default();
-        for (kind, label) in [
-            (BlobKind::Archive, "archive"),
-            (BlobKind::Document, "document"),
-        ] {
-            family
-                .get_or_create(&KindLabel { kind: label })
-                .set(gauge(value(kind)));
+        for (kind, label) in [(BlobKind::Archive, "archive"), (BlobKind::Document, "document")] {
+            family.get_or_create(&KindLabel { kind: label }).set(gauge(value(kind)));
         }
         registry.register(name, help, family);
     };
@@ -48,9 +38,7 @@ pub(super) fn register(
         "Archives, or hall plans and pictures, on this node",
         &|kind| usage(kind).files,
     );
-    add("blob_size_bytes", "Size of these files", &|kind| {
-        usage(kind).bytes
-    });
+    add("blob_size_bytes", "Size of these files", &|kind| usage(kind).bytes);
     add(
         "blob_missing_files",
         "Files that this node still has to fetch from other nodes",

@@ -51,12 +51,12 @@ impl CapMetrics {
 
     fn count(&self) -> Vec<Cap> {
         let replicas = &self.replicas;
-        let outboxes = replicas.ledgers.values().filter_map(|ledger| {
-            ledger.read(|ledger, _, _| ledger.outboxes().map(|(_, outbox)| outbox.len()).max())
-        });
+        let outboxes = replicas
+            .ledgers
+            .values()
+            .filter_map(|ledger| ledger.read(|ledger, _, _| ledger.outboxes().map(|(_, outbox)| outbox.len()).max()));
         let imported = ImportedBytes::read(&*self.backend);
-        let imported = imported
-            .inspect_err(|error| tracing::debug!(%error, "imported tickets are not counted"));
+        let imported = imported.inspect_err(|error| tracing::debug!(%error, "imported tickets are not counted"));
         all_caps(
             &|look| replicas.catalogue.read(|catalogue, _, _| look(catalogue)),
             &|look| replicas.people.read(|people, _, _| look(people)),
@@ -118,9 +118,7 @@ mod tests {
     #[test]
     fn the_manual_and_the_metric_have_the_same_caps_and_values() {
         let manual = include_str!("../../../docs/reference/limits.md");
-        let (_, section) = manual
-            .split_once("## Cluster capacity")
-            .expect("the heading");
+        let (_, section) = manual.split_once("## Cluster capacity").expect("the heading");
         let lines = section.lines().take_while(|line| !line.starts_with('#'));
         let rows = lines.filter_map(|line| line.strip_prefix("| `")?.split_once("` | "));
         let mut listed = BTreeMap::new();

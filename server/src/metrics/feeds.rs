@@ -21,11 +21,9 @@ const GAUGES: [GaugeOf<FeedStatus>; 4] = [
         "Facts that this node still has to fetch from other nodes",
         |feed| gauge(feed.missing),
     ),
-    (
-        "feed_first_number",
-        "Number of the oldest fact that is kept",
-        |feed| gauge(feed.first),
-    ),
+    ("feed_first_number", "Number of the oldest fact that is kept", |feed| {
+        gauge(feed.first)
+    }),
     (
         "feed_next_number",
         "Number of the next fact that this node will add",
@@ -38,17 +36,13 @@ pub(super) fn feed_metrics(feeds: &BTreeMap<u32, FeedStatus>, registry: &mut Reg
     for (name, help, value) in GAUGES {
         let family = Family::<GroupLabel, Gauge>::default();
         for (&group, status) in feeds {
-            family
-                .get_or_create(&GroupLabel { group })
-                .set(value(status));
+            family.get_or_create(&GroupLabel { group }).set(value(status));
         }
         registry.register(name, help, family);
     }
     let damaged = Family::<GroupLabel, Counter>::default();
     for (&group, status) in feeds {
-        damaged
-            .get_or_create(&GroupLabel { group })
-            .inc_by(status.damaged);
+        damaged.get_or_create(&GroupLabel { group }).inc_by(status.damaged);
     }
     let help = "Segments that were found damaged or missing on this node's disk";
     registry.register("feed_damaged_segments", help, damaged);

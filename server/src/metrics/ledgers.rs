@@ -142,9 +142,7 @@ pub(super) fn ledger_metrics(ledgers: &BTreeMap<ShardId, LedgerStatus>, registry
     for (name, help, value) in LEDGER_GAUGES {
         let family = Family::<ShardLabel, Gauge>::default();
         for (&ShardId(shard), status) in ledgers {
-            family
-                .get_or_create(&ShardLabel { shard })
-                .set(value(status));
+            family.get_or_create(&ShardLabel { shard }).set(value(status));
         }
         registry.register(name, help, family);
     }
@@ -181,9 +179,7 @@ mod tests {
         let mut ledger = Ledger::new(SHARD);
         let mut apply = |at: u64, command: &Command| {
             let (at, entropy) = (Timestamp(at), [1; 32]);
-            ledger
-                .apply(Stamp { at, entropy }, command)
-                .expect("allowed");
+            ledger.apply(Stamp { at, entropy }, command).expect("allowed");
         };
         apply(1, &Command::InstallEvent(Box::new(plan)));
         let (event, buyers) = (EventId(1), vec![BuyerId(1), BuyerId(2)]);
@@ -200,12 +196,8 @@ mod tests {
             panic!("the roster is closed");
         };
         let published = beacon.published_at(round);
-        let overdue =
-            |after_ms| LedgerStatus::of(&ledger, published.plus_ms(after_ms)).draw_overdue_s;
-        assert_eq!(
-            LedgerStatus::of(&ledger, Timestamp(OPENS_MS)).draw_overdue_s,
-            0
-        );
+        let overdue = |after_ms| LedgerStatus::of(&ledger, published.plus_ms(after_ms)).draw_overdue_s;
+        assert_eq!(LedgerStatus::of(&ledger, Timestamp(OPENS_MS)).draw_overdue_s, 0);
         assert_eq!((overdue(0), overdue(45_000)), (0, 45));
     }
 }

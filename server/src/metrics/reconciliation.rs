@@ -8,8 +8,7 @@ use prometheus_client::registry::Registry;
 use crate::repair_wait;
 
 pub(super) fn register(catalogue: &Catalogue, registry: &mut Registry) {
-    let help =
-        "1 while refunds wait until a restored cluster is reconciled with its payment provider";
+    let help = "1 while refunds wait until a restored cluster is reconciled with its payment provider";
     let is_pending = ConstGauge::new(i64::from(catalogue.awaits_reconciliation()));
     registry.register("usher_reconciliation_pending", help, is_pending);
 

@@ -8,9 +8,7 @@ use catalogue::backend::SYSTEM;
 use catalogue::feed::{AuditFact, Fact, FeedLine, decode_facts, encode_audit_facts};
 use ledger::command::CloseReason;
 use ledger::seats::{Ticket, TicketState};
-use ledger::{
-    BuyerId, Change, EventId, OrderId, SeatNo, SectionKey, SectionNo, TicketId, Timestamp,
-};
+use ledger::{BuyerId, Change, EventId, OrderId, SeatNo, SectionKey, SectionNo, TicketId, Timestamp};
 use proto::facts::{self, Reader};
 
 pub fn numbers(numbers: impl IntoIterator<Item = u64>) -> Vec<u8> {

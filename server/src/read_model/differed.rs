@@ -51,8 +51,6 @@ pub fn remove_lines(
             return Ok(false);
         }
     }
-    store
-        .db
-        .insert(keys::differed(group), &checkpoint.to_be_bytes())?;
+    store.db.insert(keys::differed(group), &checkpoint.to_be_bytes())?;
     Ok(true)
 }

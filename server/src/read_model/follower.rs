@@ -58,12 +58,7 @@ impl Follower {
     }
 
     /// Starts over if the replica was rebuilt after a difference that the database has not handled. Returns whether it has.
-    pub fn start_over_if_rebuilt(
-        &mut self,
-        client: &Client,
-        slot: &Slot,
-        pacer: &mut Pacer,
-    ) -> bool {
+    pub fn start_over_if_rebuilt(&mut self, client: &Client, slot: &Slot, pacer: &mut Pacer) -> bool {
         let group = self.group;
         let Some(checkpoint) = client.rebuilt_after(group.0.into()) else {
             return false;
@@ -73,11 +68,8 @@ impl Follower {
         }
         slot.set_complete(false);
         *self = Self::new(group, self.feed.clone(), Progress::default());
-        let (first, pause) = (self.feed.range().start, || {
-            !pacer.has_time() && pacer.pause()
-        });
-        let removed =
-            slot.with(|store| differed::remove_lines(store, group, checkpoint, first, pause));
+        let (first, pause) = (self.feed.range().start, || !pacer.has_time() && pacer.pause());
+        let removed = slot.with(|store| differed::remove_lines(store, group, checkpoint, first, pause));
         if removed == Some(true) {
             tracing::info!(shard = %group, "the read model follows the rebuilt replica anew");
         }
@@ -95,11 +87,7 @@ impl Follower {
             if !pacer.has_time() {
                 return false;
             }
-            let Some(batch) = self
-                .batch
-                .take()
-                .or_else(|| self.begin_batch(end, replicas, pacer))
-            else {
+            let Some(batch) = self.batch.take().or_else(|| self.begin_batch(end, replicas, pacer)) else {
                 return false;
             };
             let can_continue = if batch.added < batch.last {
@@ -141,21 +129,11 @@ impl Follower {
         self.batch_begun_at = Some(pacer.now());
         let ledger = replicas.ledgers.get(self.group);
         let stores_holds = ledger.is_some_and(|it| it.read(|it, _, _| holds::are_stored(it)));
-        Some(Batch::new(
-            after,
-            after + count.min(BATCH_FACTS_MAX),
-            stores_holds,
-        ))
+        Some(Batch::new(after, after + count.min(BATCH_FACTS_MAX), stores_holds))
     }
 
     /// Adds facts to the batch. Returns false if the feed does not have the first of them, or the database is closed.
-    async fn read_step(
-        &mut self,
-        mut batch: Batch,
-        slot: &Slot,
-        replicas: &Replicas,
-        pacer: &mut Pacer,
-    ) -> bool {
+    async fn read_step(&mut self, mut batch: Batch, slot: &Slot, replicas: &Replicas, pacer: &mut Pacer) -> bool {
         let limit = STEP_FACTS.min(batch.last - batch.added) as usize;
         match feed::read(&self.feed, self.group, batch.added + 1, limit).await {
             Ok(lines) if !lines.is_empty() => {
@@ -269,7 +247,6 @@ impl Follower {
     fn commit(&self, slot: &Slot, lines: Lines) -> bool {
         let mut batch = atomic(lines);
         self.progress.put(&mut batch, self.group);
-        slot.with(|store| Ok(store.db.apply_batch(batch)?))
-            .is_some()
+        slot.with(|store| Ok(store.db.apply_batch(batch)?)).is_some()
     }
 }

@@ -44,11 +44,7 @@ pub fn audit_pairs(record: &AuditRecord) -> impl Iterator<Item = (Vec<u8>, Vec<u
     })
 }
 
-pub fn changes(
-    store: &Store,
-    shard: ShardId,
-    subjects: &[u128],
-) -> Result<IndexedChanges, StoreError> {
+pub fn changes(store: &Store, shard: ShardId, subjects: &[u128]) -> Result<IndexedChanges, StoreError> {
     // Before the lines, which then include everything that it states.
     let progress = Progress::read(store, shard)?;
     let mut lines = Vec::new();
@@ -67,15 +63,8 @@ pub fn changes(
     })
 }
 
-pub fn audit_records(
-    store: &Store,
-    id: u128,
-    action: Option<&str>,
-) -> Result<Vec<AuditRecord>, StoreError> {
-    let values = store
-        .db
-        .scan_prefix(keys::audit_records(id, action))
-        .values();
+pub fn audit_records(store: &Store, id: u128, action: Option<&str>) -> Result<Vec<AuditRecord>, StoreError> {
+    let values = store.db.scan_prefix(keys::audit_records(id, action)).values();
     let read = |bytes: sled::Result<sled::IVec>| {
         codec::read_audit_record(&bytes?).ok_or(StoreError::Damaged("an audit record"))
     };

@@ -100,9 +100,7 @@ impl Import {
     /// Ends the import and keeps what the database has.
     pub fn abandon(&mut self) {
         self.may_clean_up = false;
-        self.pending
-            .drain(..)
-            .for_each(|old| old.feed.finish_import());
+        self.pending.drain(..).for_each(|old| old.feed.finish_import());
     }
 
     /// After the import, removes the keys of earlier releases until a pause is due.
@@ -179,10 +177,8 @@ impl OldFeed {
 
     fn commit(&mut self, store: &Store, mut part: Part) -> Result<(), StoreError> {
         let from = part.entries.first().map_or(self.first, |facts| facts.first);
-        part.lines.insert(
-            keys::imported(self.shard),
-            codec::numbers([self.last, from]),
-        );
+        part.lines
+            .insert(keys::imported(self.shard), codec::numbers([self.last, from]));
         store.db.apply_batch(atomic(part.lines))?;
         self.imported_from = from;
         Ok(())

@@ -79,14 +79,7 @@ fn add_tickets(lines: &mut Lines, shard: ShardId, moved: &SeatChange, state: Tic
 }
 
 /// Adds the ticket for seat `ordinal` of a leg, which is seat `at` of the change.
-fn add_ticket(
-    lines: &mut Lines,
-    shard: ShardId,
-    moved: &SeatChange,
-    ordinal: u8,
-    at: u8,
-    state: TicketState,
-) {
+fn add_ticket(lines: &mut Lines, shard: ShardId, moved: &SeatChange, ordinal: u8, at: u8, state: TicketState) {
     let ticket = Ticket {
         id: ticket_id(shard, moved.leg, ordinal),
         order: moved.leg.order,
@@ -100,19 +93,11 @@ fn add_ticket(
         },
         state,
     };
-    lines.insert(
-        keys::ticket_of(ticket.buyer, ticket.id),
-        codec::ticket(&ticket),
-    );
+    lines.insert(keys::ticket_of(ticket.buyer, ticket.id), codec::ticket(&ticket));
 }
 
-pub fn orders_of(
-    store: &Store,
-    buyer: BuyerId,
-    page: PageRequest<OrderId>,
-) -> Result<Vec<OrderLine>, StoreError> {
-    let read =
-        |key: &[u8], bytes: &[u8]| codec::read_order_line(OrderId(keys::last_u128(key)?), bytes);
+pub fn orders_of(store: &Store, buyer: BuyerId, page: PageRequest<OrderId>) -> Result<Vec<OrderLine>, StoreError> {
+    let read = |key: &[u8], bytes: &[u8]| codec::read_order_line(OrderId(keys::last_u128(key)?), bytes);
     let after = page.after.map(|order| order.0);
     // Read first, because an order that is sold meanwhile moves from memory to the database.
     let unpaid = store.holds.of_buyer(buyer, page);
@@ -122,14 +107,8 @@ pub fn orders_of(
     Ok(lines.into_values().take(page.limit).collect())
 }
 
-pub fn tickets_of(
-    store: &Store,
-    buyer: BuyerId,
-    page: PageRequest<TicketId>,
-) -> Result<Vec<Ticket>, StoreError> {
-    let read = |key: &[u8], bytes: &[u8]| {
-        codec::read_ticket(TicketId(keys::last_u128(key)?), buyer, bytes)
-    };
+pub fn tickets_of(store: &Store, buyer: BuyerId, page: PageRequest<TicketId>) -> Result<Vec<Ticket>, StoreError> {
+    let read = |key: &[u8], bytes: &[u8]| codec::read_ticket(TicketId(keys::last_u128(key)?), buyer, bytes);
     let after = page.after.map(|ticket| ticket.0);
     list(store, &keys::tickets_of(buyer), after, page.limit, read)
 }
@@ -145,11 +124,7 @@ fn list<T>(
     let key_of = |id: u128| [prefix, &id.to_be_bytes()].concat();
     let first = after.map_or(Included(prefix.to_vec()), |id| Excluded(key_of(id)));
     let mut lines = Vec::new();
-    for pair in store
-        .db
-        .range((first, Included(key_of(u128::MAX))))
-        .take(limit)
-    {
+    for pair in store.db.range((first, Included(key_of(u128::MAX)))).take(limit) {
         let (key, bytes) = pair?;
         lines.push(read(&key, &bytes).ok_or(StoreError::Damaged("a line of a list"))?);
     }

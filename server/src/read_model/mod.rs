@@ -78,12 +78,7 @@ pub struct ReadModel {
 
 impl ReadModel {
     /// Starts the writer, which opens the database in the node's data directory, and ends the wait of the node's feeds for an import.
-    pub fn start(
-        config: &Config,
-        node: &Node,
-        replicas: Arc<Replicas>,
-        platform: &Platform,
-    ) -> Self {
+    pub fn start(config: &Config, node: &Node, replicas: Arc<Replicas>, platform: &Platform) -> Self {
         let options = Options {
             root: config.data_dir.join("read-model"),
             owner: Owner {
@@ -95,12 +90,7 @@ impl ReadModel {
         Self::start_with(node, replicas, platform, options)
     }
 
-    fn start_with(
-        node: &Node,
-        replicas: Arc<Replicas>,
-        platform: &Platform,
-        options: Options,
-    ) -> Self {
+    fn start_with(node: &Node, replicas: Arc<Replicas>, platform: &Platform, options: Options) -> Self {
         let client = node.client();
         let feeds = writer::feeds(&client, &replicas);
         let (control, slot) = (Arc::new(Control::default()), Arc::new(Slot::default()));
@@ -110,14 +100,7 @@ impl ReadModel {
             options.schedule.stuck_after,
         ));
         let pacer = Pacer::new(control.clone(), platform.clock.clone(), options.schedule);
-        let writer = Writer::new(
-            client,
-            feeds,
-            replicas.clone(),
-            slot.clone(),
-            pacer,
-            options,
-        );
+        let writer = Writer::new(client, feeds, replicas.clone(), slot.clone(), pacer, options);
         let writer_ended = Arc::new(Semaphore::new(0));
         let ended = PermitOnDrop(writer_ended.clone());
         platform.spawner.spawn_io(
@@ -156,14 +139,8 @@ impl ReadModel {
         self.slot.is_complete()
     }
 
-    fn query<T>(
-        &self,
-        query: impl FnOnce(&store::Store) -> Result<T, store::StoreError>,
-    ) -> Result<T, HistoryError> {
-        let _permit = self
-            .queries
-            .try_acquire()
-            .map_err(|_| HistoryError::NotReady)?;
+    fn query<T>(&self, query: impl FnOnce(&store::Store) -> Result<T, store::StoreError>) -> Result<T, HistoryError> {
+        let _permit = self.queries.try_acquire().map_err(|_| HistoryError::NotReady)?;
         self.slot.with(query).ok_or(HistoryError::NotReady)
     }
 }
@@ -195,21 +172,13 @@ impl Drop for PermitOnDrop {
 }
 
 impl History for ReadModel {
-    fn orders_of(
-        &self,
-        buyer: BuyerId,
-        page: PageRequest<OrderId>,
-    ) -> Result<Listing<OrderLine>, HistoryError> {
+    fn orders_of(&self, buyer: BuyerId, page: PageRequest<OrderId>) -> Result<Listing<OrderLine>, HistoryError> {
         let complete = self.is_complete();
         let lines = self.query(|store| lists::orders_of(store, buyer, page))?;
         Ok(Listing { lines, complete })
     }
 
-    fn tickets_of(
-        &self,
-        buyer: BuyerId,
-        page: PageRequest<TicketId>,
-    ) -> Result<Listing<Ticket>, HistoryError> {
+    fn tickets_of(&self, buyer: BuyerId, page: PageRequest<TicketId>) -> Result<Listing<Ticket>, HistoryError> {
         let complete = self.is_complete();
         let lines = self.query(|store| lists::tickets_of(store, buyer, page))?;
         Ok(Listing { lines, complete })
@@ -219,17 +188,12 @@ impl History for ReadModel {
         let mut changes = self.query(|store| histories::changes(store, shard, subjects))?;
         // This node's feed keeps the facts that a repair has lost, so they can be indexed at any time.
         if let Some(replica) = self.replicas.ledgers.get(shard) {
-            replica
-                .read(|ledger, _, _| changes.lines.retain(|it| !ledger.has_lost_fact(it.number)));
+            replica.read(|ledger, _, _| changes.lines.retain(|it| !ledger.has_lost_fact(it.number)));
         }
         Ok(changes)
     }
 
-    fn audit_records(
-        &self,
-        id: u128,
-        action: Option<&str>,
-    ) -> Result<Vec<AuditRecord>, HistoryError> {
+    fn audit_records(&self, id: u128, action: Option<&str>) -> Result<Vec<AuditRecord>, HistoryError> {
         self.query(|store| histories::audit_records(store, id, action))
     }
 }

@@ -79,9 +79,7 @@ impl Control {
 
     /// Blocks the thread for a time, or until the writer is to stop. Returns whether it is to stop.
     fn sleep(&self, time: Duration) -> bool {
-        let slept = self
-            .stop
-            .wait_timeout_while(self.stopped(), time, |stopped| !*stopped);
+        let slept = self.stop.wait_timeout_while(self.stopped(), time, |stopped| !*stopped);
         *slept.unwrap_or_else(PoisonError::into_inner).0
     }
 
@@ -146,11 +144,9 @@ impl Pacer {
         let end = *self.next_share_at.get_or_insert(usual_end);
         loop {
             let left = end.saturating_sub(self.now());
-            let is_stopped = self.control.sleep(if is_behind {
-                left.min(IDLE_CHECK_INTERVAL)
-            } else {
-                left
-            });
+            let is_stopped = self
+                .control
+                .sleep(if is_behind { left.min(IDLE_CHECK_INTERVAL) } else { left });
             self.resumed_at = self.now();
             if self.resumed_at >= end {
                 (self.share_at, self.next_share_at) = (self.resumed_at, None);

@@ -40,10 +40,7 @@ impl Progress {
     /// Its keys and values. If only `last` has grown, they can be written one after the other: until the second is
     /// stored, [`Self::read`] returns the earlier progress.
     pub fn lines(&self, group: ShardId) -> [(Vec<u8>, Vec<u8>); 2] {
-        let bounds = self
-            .unindexed
-            .iter()
-            .flat_map(|range| [range.start, range.end]);
+        let bounds = self.unindexed.iter().flat_map(|range| [range.start, range.end]);
         let indexed = codec::numbers([self.last].into_iter().chain(bounds));
         [
             (keys::indexed(group), indexed),

@@ -40,12 +40,7 @@ impl Rebuild {
 
     /// Writes into a database whose lists include the facts up to number `listed`. Returns whether everything is written. `pause` is
     /// called between batches; if it returns true, the rebuild is aborted.
-    pub fn write(
-        &self,
-        store: &Store,
-        listed: u64,
-        mut pause: impl FnMut() -> bool,
-    ) -> Result<bool, StoreError> {
+    pub fn write(&self, store: &Store, listed: u64, mut pause: impl FnMut() -> bool) -> Result<bool, StoreError> {
         match self {
             Self::Ledger(ledger) => {
                 let is_repaired = shard_generation::of(listed) < ledger.generation();
@@ -66,18 +61,10 @@ impl Rebuild {
 
 /// Removes the shard's orders and tickets from the lists unless its ledger has them. No fact reports that a repair has lost them.
 /// Returns as [`Rebuild::write`] does.
-fn remove_unknown(
-    store: &Store,
-    ledger: &Ledger,
-    mut pause: impl FnMut() -> bool,
-) -> Result<bool, StoreError> {
-    let lacks_order = |id: OrderId| {
-        id.home() == ledger.shard()
-            && ledger.order(id).is_none()
-            && ledger.closed_order(id).is_none()
-    };
-    let lacks_ticket =
-        |id: TicketId| id.shard() == ledger.shard() && ledger.tickets().get(id).is_none();
+fn remove_unknown(store: &Store, ledger: &Ledger, mut pause: impl FnMut() -> bool) -> Result<bool, StoreError> {
+    let lacks_order =
+        |id: OrderId| id.home() == ledger.shard() && ledger.order(id).is_none() && ledger.closed_order(id).is_none();
+    let lacks_ticket = |id: TicketId| id.shard() == ledger.shard() && ledger.tickets().get(id).is_none();
     for list in [keys::ORDERS, keys::TICKETS] {
         for (count, key) in (1_usize..).zip(store.db.scan_prefix([list]).keys()) {
             let key = key?;
@@ -101,12 +88,10 @@ fn remove_unknown(
 /// The keys and values of a ledger in the buyers' lists. A closed order does not show whether it was a short hold, so
 /// all are included.
 pub fn lines_of(ledger: &Ledger) -> impl Iterator<Item = (Vec<u8>, Vec<u8>)> {
-    let closed = std::iter::once(ledger)
-        .flat_map(Ledger::closed_orders)
-        .map(|closed| {
-            let line = codec::order_line(closed.event, closed.closed_at, Some(closed.why));
-            (keys::order_of(closed.buyer, closed.id), line)
-        });
+    let closed = std::iter::once(ledger).flat_map(Ledger::closed_orders).map(|closed| {
+        let line = codec::order_line(closed.event, closed.closed_at, Some(closed.why));
+        (keys::order_of(closed.buyer, closed.id), line)
+    });
     let orders = std::iter::once(ledger)
         .flat_map(Ledger::orders)
         .filter(move |order| order.is_sold() || holds::are_stored(ledger))

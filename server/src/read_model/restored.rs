@@ -65,11 +65,7 @@ fn add(
     };
     let key = keys::restored(shard, event);
     let value = codec::numbers([mark.seal, u64::from(mark.state == MarkState::Open)]);
-    if store
-        .db
-        .get(&key)?
-        .is_some_and(|known| known[..] == value[..])
-    {
+    if store.db.get(&key)?.is_some_and(|known| known[..] == value[..]) {
         return Ok(true);
     }
     let Some(parts) = parts_of(ledger, event) else {

@@ -125,8 +125,7 @@ impl Store {
     /// Closes it after an error, because sled returns the same error from then on. After a full disk, the
     /// files can be opened again.
     fn close(&self, error: &StoreError) {
-        self.disk_full
-            .store(error.is_disk_full(), Ordering::Relaxed);
+        self.disk_full.store(error.is_disk_full(), Ordering::Relaxed);
         self.closed.store(true, Ordering::Relaxed);
     }
 
@@ -160,9 +159,7 @@ pub fn open(root: &Path, owner: Owner, given_up: u64) -> Result<Store, StoreErro
         if survived {
             catch_panic(|| open_number(root, number, owner))
         } else {
-            Err(StoreError::Damaged(
-                "the process died when it was opened last",
-            ))
+            Err(StoreError::Damaged("the process died when it was opened last"))
         }
     });
     let opened = match existing {
@@ -267,10 +264,7 @@ impl Slot {
     /// Replaces the database. The old one is closed when its last reader has finished.
     pub fn replace(&self, store: Option<Store>) {
         let store = store.map(Arc::new);
-        let old = std::mem::replace(
-            &mut *self.store.write().unwrap_or_else(PoisonError::into_inner),
-            store,
-        );
+        let old = std::mem::replace(&mut *self.store.write().unwrap_or_else(PoisonError::into_inner), store);
         if let Some(old) = old {
             discard(old);
         }

@@ -131,8 +131,7 @@ impl Writer {
             if !self.feeds.contains_key(&group)
                 && let Some(progress) = self.slot.with(|store| Progress::read(store, group))
             {
-                self.followers
-                    .push(Follower::new(group, feed.clone(), progress));
+                self.followers.push(Follower::new(group, feed.clone(), progress));
                 self.feeds.insert(group, feed);
             }
         }
@@ -180,9 +179,7 @@ impl Writer {
         }
         self.slot.replace(None);
         let since = *self.closing_since.get_or_insert(self.pacer.now());
-        if store::is_in_use(&self.options.root, self.newest)
-            && !self.pacer.is_due(Some(since), CLOSE_TIMEOUT)
-        {
+        if store::is_in_use(&self.options.root, self.newest) && !self.pacer.is_due(Some(since), CLOSE_TIMEOUT) {
             // The same directory cannot be opened twice, and the attempt would count as damage.
             return;
         }
@@ -216,8 +213,7 @@ impl Writer {
         self.restored = Restored::default();
         for (group, feed) in &self.feeds {
             let progress = Progress::read(&store, *group)?;
-            self.followers
-                .push(Follower::new(*group, feed.clone(), progress));
+            self.followers.push(Follower::new(*group, feed.clone(), progress));
         }
         self.import = Import::open(&store, &self.feeds)?;
         Ok(store)

@@ -84,9 +84,8 @@ impl Layers {
     /// A file, this process's environment, and flags.
     pub fn from_process(file: Option<PathBuf>, flags: Vec<String>) -> Self {
         // Variables that are not valid UTF-8 cannot be settings.
-        let variables = std::env::vars_os().filter_map(|(name, value)| {
-            Some((name.into_string().ok()?, value.into_string().ok()?))
-        });
+        let variables =
+            std::env::vars_os().filter_map(|(name, value)| Some((name.into_string().ok()?, value.into_string().ok()?)));
         Self {
             file,
             variables: variables.collect(),
@@ -156,11 +155,7 @@ impl Settings {
 }
 
 /// Returns the keys that a file sets, and moves the unknown ones from `table` to `unknown`.
-fn retain_known(
-    table: &mut Table,
-    path: &Path,
-    unknown: &mut Vec<SettingsError>,
-) -> Vec<&'static Key> {
+fn retain_known(table: &mut Table, path: &Path, unknown: &mut Vec<SettingsError>) -> Vec<&'static Key> {
     let place = path.display().to_string();
     let mut keys = Vec::new();
     let mut is_known = |path: &str| {
@@ -224,9 +219,7 @@ fn key_of_variable(name: &str) -> Result<Option<&'static Key>, SettingsError> {
 fn describes_service(name: &str) -> bool {
     let rest = |mark: &str| name.split_once(mark).map(|(_, rest)| rest);
     let is_port = |rest: &str| rest.is_empty() || rest.starts_with('_');
-    name.ends_with("_SERVICE_HOST")
-        || rest("_SERVICE_PORT").is_some_and(is_port)
-        || rest("_PORT").is_some_and(is_port)
+    name.ends_with("_SERVICE_HOST") || rest("_SERVICE_PORT").is_some_and(is_port) || rest("_PORT").is_some_and(is_port)
 }
 
 /// Sets a key to a value from a variable or flag (`place`). Strings need no quotes there.

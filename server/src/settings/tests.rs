@@ -76,11 +76,7 @@ fn flags_override_the_environment_which_overrides_the_file_which_overrides_defau
     assert_eq!(config.admin.port(), 3333);
     let raft = &config.raft;
     assert_eq!(
-        (
-            raft.heartbeat_ms,
-            raft.election_min_ms,
-            raft.election_max_ms
-        ),
+        (raft.heartbeat_ms, raft.election_min_ms, raft.election_max_ms),
         (200, 600, 1_000)
     );
     assert_eq!(config.peer_map()[&1], "a:1");
@@ -101,11 +97,7 @@ fn unknown_keys_and_variables_are_errors_that_suggest_the_right_name() {
         (with_file(&format!("htpp = 1\n{FILE}")), "htpp", "http"),
         (with_file(&section), "raft.hartbeat_ms", "raft.heartbeat_ms"),
         (with_file(&format!("{FILE}\n[rift]\nx = 1")), "rift", ""),
-        (
-            with_file(FILE).variable("USHER_HTPP", "x"),
-            "USHER_HTPP",
-            "USHER_HTTP",
-        ),
+        (with_file(FILE).variable("USHER_HTPP", "x"), "USHER_HTPP", "USHER_HTTP"),
         (
             with_file(FILE).variable("USHER_RAFT_HEARTBEAT_MS", "1"),
             "USHER_RAFT_HEARTBEAT_MS",
@@ -119,10 +111,7 @@ fn unknown_keys_and_variables_are_errors_that_suggest_the_right_name() {
     ] {
         let error = sources.error();
         assert!(error.contains(named), "{error}");
-        assert!(
-            meant.is_empty() || error.contains(&format!("`{meant}`")),
-            "{error}"
-        );
+        assert!(meant.is_empty() || error.contains(&format!("`{meant}`")), "{error}");
     }
     // Variables of the command line and of container platforms are ignored.
     with_file(FILE)
@@ -169,10 +158,7 @@ fn a_value_of_the_wrong_type_is_an_error_that_names_the_key_and_not_the_value() 
             FILE.replace("heartbeat_ms = 200", "heartbeat_ms = \"200\""),
             "raft.heartbeat_ms must be a TOML integer, as in 150",
         ),
-        (
-            format!("public_url = 7\n{FILE}"),
-            "public_url must be a TOML string",
-        ),
+        (format!("public_url = 7\n{FILE}"), "public_url must be a TOML string"),
         (
             format!("challenge = \"Auto\"\n{FILE}"),
             "challenge: unknown variant `Auto`",
@@ -184,10 +170,7 @@ fn a_value_of_the_wrong_type_is_an_error_that_names_the_key_and_not_the_value() 
     // A quote is missing. The error must not show the line, which contains a secret.
     let broken = FILE.replace("\"whsec_0123\"", "\"whsec_0123");
     let error = with_file(&broken).error();
-    assert!(
-        error.contains("line 13") && !error.contains("whsec"),
-        "{error}"
-    );
+    assert!(error.contains("line 13") && !error.contains("whsec"), "{error}");
     let error = with_file(FILE).flag("payments.url=ftp://x").error();
     assert!(error.contains("payments.url"), "{error}");
 }
@@ -212,10 +195,7 @@ fn printed_settings_show_their_sources_hide_secrets_and_can_be_parsed() {
         assert!(!printed.contains(secret), "{printed}");
     }
     let again: Table = toml::from_str(&printed).expect("valid TOML");
-    assert_eq!(
-        again["payments"]["url"].as_str(),
-        Some("http://127.0.0.1:9000")
-    );
+    assert_eq!(again["payments"]["url"].as_str(), Some("http://127.0.0.1:9000"));
 }
 
 #[test]
@@ -267,14 +247,7 @@ fn the_defaults_file_only_lacks_a_secret_and_shows_the_real_defaults() {
         if has_default
             && !matches!(
                 key.section(),
-                "tls"
-                    | "https"
-                    | "acme"
-                    | "mail"
-                    | "human_check"
-                    | "legal"
-                    | "apple_wallet"
-                    | "google_wallet"
+                "tls" | "https" | "acme" | "mail" | "human_check" | "legal" | "apple_wallet" | "google_wallet"
             )
         {
             assert_eq!(key.value(&shown), key.value(&defaults), "{key}");

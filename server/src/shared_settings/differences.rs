@@ -70,11 +70,10 @@ fn of_accounts(reports: &[(u64, &SettingsReport)]) -> Vec<String> {
             let account = report.accounts.iter().find(|it| it.name == name);
             (node, account)
         });
-        let agree =
-            |one: &Option<&AccountSettings>, other: &Option<&AccountSettings>| match (one, other) {
-                (Some(one), Some(other)) => one.agrees_with(other),
-                _ => one.is_none() && other.is_none(),
-            };
+        let agree = |one: &Option<&AccountSettings>, other: &Option<&AccountSettings>| match (one, other) {
+            (Some(one), Some(other)) => one.agrees_with(other),
+            _ => one.is_none() && other.is_none(),
+        };
         Some(format!(
             "the payment account `{name}` differs between the settings of {}. No change of the accounts or their houses applies until \
              every node has started with the same settings, or is removed",
@@ -98,10 +97,7 @@ fn of_digests(reports: &[(u64, &SettingsReport)]) -> Vec<String> {
 }
 
 /// The differences between a front's `own` settings and those of the core nodes.
-pub(crate) fn differences_of_front(
-    own: &[SettingDigest],
-    cores: &BTreeMap<u64, Vec<SettingDigest>>,
-) -> Vec<String> {
+pub(crate) fn differences_of_front(own: &[SettingDigest], cores: &BTreeMap<u64, Vec<SettingDigest>>) -> Vec<String> {
     let warnings = own.iter().filter_map(|own| {
         let differs = |it: &SettingDigest| it.name == own.name && it.digest != own.digest;
         let others = cores.iter().filter(|(_, core)| core.iter().any(differs));
@@ -119,10 +115,7 @@ fn warning(name: &str, between: &str) -> String {
 }
 
 /// The groups of nodes whose values agree, as in "nodes 1, 2 and node 3". `None` if all values agree.
-fn camps<T>(
-    values: impl Iterator<Item = (u64, T)>,
-    agree: impl Fn(&T, &T) -> bool,
-) -> Option<String> {
+fn camps<T>(values: impl Iterator<Item = (u64, T)>, agree: impl Fn(&T, &T) -> bool) -> Option<String> {
     let mut camps = Vec::<Vec<(u64, T)>>::new();
     for (node, value) in values {
         // An unknown id agrees with two ids that differ, so every member is compared.
@@ -171,11 +164,8 @@ mod tests {
         let [unread, one, other] = [report("", 7), report("acct_1", 7), report("acct_2", 8)];
         let reports = [(1, &unread), (2, &one), (3, &other)];
         assert!(of_accounts(&reports[..2]).is_empty() && of_digests(&reports[..2]).is_empty());
-        let [accounts, digests] =
-            [of_accounts(&reports), of_digests(&reports)].map(|it| it.join("\n"));
-        assert!(
-            accounts.contains("`default` differs between the settings of nodes 1, 2 and node 3.")
-        );
+        let [accounts, digests] = [of_accounts(&reports), of_digests(&reports)].map(|it| it.join("\n"));
+        assert!(accounts.contains("`default` differs between the settings of nodes 1, 2 and node 3."));
         assert!(digests.contains("`domains` differs between nodes 1, 2 and node 3."));
 
         let mut assigned = one.clone();

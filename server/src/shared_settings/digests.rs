@@ -31,14 +31,8 @@ pub(crate) fn digests(config: &Config) -> Result<Vec<SettingDigest>, ConfigError
     let mut add = |name: &str, value: Value| digests.push(digest(name, &value));
     add("public_url", json!(public_url));
     if config.role != Role::Shard {
-        add(
-            "allowed_origins",
-            unordered(allowed_origins.iter().map(|it| json!(it))),
-        );
-        add(
-            "domains",
-            unordered(domains.iter().map(|it| json!([it.house, it.url]))),
-        );
+        add("allowed_origins", unordered(allowed_origins.iter().map(|it| json!(it))));
+        add("domains", unordered(domains.iter().map(|it| json!([it.house, it.url]))));
         add("shop_name", json!(shop_name));
         add("texts_dir", json!(locale::Folder::installed_sources()));
         add(
@@ -47,8 +41,7 @@ pub(crate) fn digests(config: &Config) -> Result<Vec<SettingDigest>, ConfigError
         );
         add("challenge", json!(challenge));
         let check = human_check.as_ref();
-        let check =
-            check.map(|it| json!([it.script, it.class, it.site_key, it.verify_url, it.origins]));
+        let check = check.map(|it| json!([it.script, it.class, it.site_key, it.verify_url, it.origins]));
         add("human_check", json!(check));
         add("oidc", unordered(oidc.iter().map(identity_provider)));
         add("mail", json!(mail.is_some()));
@@ -69,10 +62,7 @@ pub(crate) fn digests(config: &Config) -> Result<Vec<SettingDigest>, ConfigError
     if config.role == Role::Core {
         add("archive", json!(archive.after_days));
         let periods = [backup.every_s, backup.full_every_s, backup.keep_days];
-        add(
-            "backup",
-            json!([backup.to, periods, backup.key_file.is_some()]),
-        );
+        add("backup", json!([backup.to, periods, backup.key_file.is_some()]));
         let days = [
             retention.inactive_account_days,
             retention.unclaimed_account_days,
@@ -80,24 +70,15 @@ pub(crate) fn digests(config: &Config) -> Result<Vec<SettingDigest>, ConfigError
         ];
         add("retention", json!(days));
         let allowed = unordered(webhooks.allow.iter().map(|it| json!(it)));
-        add(
-            "webhooks",
-            json!([webhooks.send, allowed, webhooks.allow_http]),
-        );
+        add("webhooks", json!([webhooks.send, allowed, webhooks.allow_http]));
         // Each node can have its own relay in `smtp`.
         if let Some(mail) = mail {
             add("mail.from", json!(mail.from));
             add("mail.connections_max", json!(mail.limits().connections));
             add("mail.emails_per_minute", json!(mail.emails_per_minute));
         }
-        add(
-            "apple_wallet",
-            json!(apple_wallet.as_ref().map(|it| it.push)),
-        );
-        add(
-            "google_wallet",
-            json!(google_wallet.as_ref().map(|it| &it.issuer_id)),
-        );
+        add("apple_wallet", json!(apple_wallet.as_ref().map(|it| it.push)));
+        add("google_wallet", json!(google_wallet.as_ref().map(|it| &it.issuer_id)));
     }
     Ok(digests)
 }
@@ -117,9 +98,7 @@ fn digest(name: &str, value: &Value) -> SettingDigest {
     let hash = Sha256::digest(value.to_string());
     SettingDigest {
         name: name.to_owned(),
-        digest: hash[..8]
-            .iter()
-            .fold(0, |all, it| all << 8 | u64::from(*it)),
+        digest: hash[..8].iter().fold(0, |all, it| all << 8 | u64::from(*it)),
     }
 }
 

@@ -97,10 +97,7 @@ impl Reporter {
             };
             let outcome = decode_outcome(&committed.outcome);
             if !matches!(outcome, Ok(Ok(_))) {
-                tracing::warn!(
-                    ?outcome,
-                    "the cluster has not recorded this node's settings"
-                );
+                tracing::warn!(?outcome, "the cluster has not recorded this node's settings");
                 sleep(REJECTION_PAUSE).await;
             }
             applied.eventually(|now| now.index >= committed.index).await;

@@ -94,9 +94,7 @@ mod tests {
         }];
         let message: Value = serde_json::from_str(&encode(&origin, &spans)).expect("JSON");
         let of_node = &message["resourceSpans"][0];
-        let attributes = of_node["resource"]["attributes"]
-            .as_array()
-            .expect("a list");
+        let attributes = of_node["resource"]["attributes"].as_array().expect("a list");
         assert!(attributes.contains(&text("service.instance.id", "node-2")));
         let span = &of_node["scopeSpans"][0]["spans"][0];
         assert_eq!(span["traceId"], "4bf92f3577b34da6a3ce929d0e0e4736");

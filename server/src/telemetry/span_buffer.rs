@@ -85,8 +85,7 @@ pub struct SpanLayer(pub &'static SpanBuffer);
 
 impl<S: Subscriber> Layer<S> for SpanLayer {
     fn on_event(&self, event: &Event<'_>, _: Context<'_, S>) {
-        if event.metadata().target() == trace::SPAN_TARGET && self.0.enabled.load(Ordering::Relaxed)
-        {
+        if event.metadata().target() == trace::SPAN_TARGET && self.0.enabled.load(Ordering::Relaxed) {
             let mut span = ExportedSpan::default();
             event.record(&mut span);
             self.0.push(span);
@@ -150,8 +149,7 @@ mod tests {
                 index,
                 ..SpanOutcome::default()
             };
-            Span::begin(cause, "commit", salt, 1_700_000_000_000)
-                .end(Duration::from_micros(1_234), done);
+            Span::begin(cause, "commit", salt, 1_700_000_000_000).end(Duration::from_micros(1_234), done);
         };
         tracing::subscriber::with_default(subscriber, || {
             end(0, 0);
@@ -160,18 +158,13 @@ mod tests {
             end(1, 5);
             tracing::info!(name = "something else", "not a span");
             let (spans, lost) = BUFFER.take();
-            let [span] = &spans[..] else {
-                panic!("{spans:?}")
-            };
+            let [span] = &spans[..] else { panic!("{spans:?}") };
             assert_eq!(
                 (&span.trace_id[..8], &span.parent_id[..]),
                 ("4bf92f35", "00f067aa0ba902b7")
             );
             assert_eq!((span.group, span.term, span.index), (Some(3), 4, 5));
-            assert_eq!(
-                (span.name.as_str(), span.took_us, lost),
-                ("commit", 1_234, 0)
-            );
+            assert_eq!((span.name.as_str(), span.took_us, lost), ("commit", 1_234, 0));
             (0..SPANS_MAX as u64 + 7).for_each(|salt| end(salt, salt));
             let (spans, lost) = BUFFER.take();
             assert_eq!((spans.len(), lost), (SPANS_MAX, 7));

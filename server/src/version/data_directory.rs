@@ -25,18 +25,13 @@ impl VersionRecorder {
             let mut recorded = catalogue::version::OLDEST;
             loop {
                 let index = applied.borrow().index;
-                let version = replicas
-                    .catalogue
-                    .read(|catalogue, _, _| catalogue.version());
+                let version = replicas.catalogue.read(|catalogue, _, _| catalogue.version());
                 if version > recorded {
                     let Some(node) = node.upgrade() else { return };
                     match node.require_version(version.into()).await {
                         Ok(()) => {
                             recorded = version;
-                            tracing::info!(
-                                version,
-                                "older releases can no longer use this data directory"
-                            );
+                            tracing::info!(version, "older releases can no longer use this data directory");
                         }
                         Err(error) => {
                             tracing::error!(%error, "cannot record the cluster's version");

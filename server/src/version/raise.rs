@@ -70,9 +70,7 @@ impl Raise {
 
     /// Whether this node's replica of a group is at [`PREVIOUS`] or later.
     pub(crate) fn has_reached(&self, group: u32) -> bool {
-        let Replicas {
-            catalogue, ledgers, ..
-        } = &*self.replicas;
+        let Replicas { catalogue, ledgers, .. } = &*self.replicas;
         let version = match u16::try_from(group) {
             Ok(0) => Some(catalogue.read(|it, _, _| it.version())),
             Ok(shard) => ledgers
@@ -85,10 +83,8 @@ impl Raise {
 
     /// Whether a shard is known to decide by older rules than services expect. A replica without entries tells nothing.
     pub(crate) fn is_behind(&self, shard: ShardId) -> bool {
-        let is_old =
-            |ledger: SharedLedger| ledger.read(|it, index, _| index > 0 && it.version() < PREVIOUS);
-        !self.are_shards_done.load(Ordering::Relaxed)
-            && self.replicas.ledgers.get(shard).is_some_and(is_old)
+        let is_old = |ledger: SharedLedger| ledger.read(|it, index, _| index > 0 && it.version() < PREVIOUS);
+        !self.are_shards_done.load(Ordering::Relaxed) && self.replicas.ledgers.get(shard).is_some_and(is_old)
     }
 
     /// Resolves when both the catalogue and `group` have reached [`PREVIOUS`].
@@ -109,11 +105,7 @@ impl Raise {
     pub(crate) fn spawn(self: &Arc<Self>, id: u64, node: &Arc<Node>) -> BackgroundTask {
         // A strong reference would keep a stopping node alive.
         let (raise, client, node) = (self.clone(), node.client(), Arc::downgrade(node));
-        let set_idle = move |is_idle| {
-            node.upgrade()
-                .inspect(|node| node.set_idle(is_idle))
-                .is_some()
-        };
+        let set_idle = move |is_idle| node.upgrade().inspect(|node| node.set_idle(is_idle)).is_some();
         BackgroundTask::spawn(async move {
             let attempts = async {
                 while raise.pending().is_none() {
@@ -178,9 +170,7 @@ pub(super) async fn catch_up(client: &Client) -> Result<(), String> {
         client.wait_applied(SYSTEM_GROUP, index, TIMEOUT).await
     };
     let caught_up = caught_up.await.map(drop);
-    caught_up.map_err(|error| {
-        format!("the system group does not answer ({error}): start the other nodes")
-    })
+    caught_up.map_err(|error| format!("the system group does not answer ({error}): start the other nodes"))
 }
 
 pub(super) async fn propose_raise(client: &Client, to: u16) -> Result<(), String> {
@@ -203,13 +193,8 @@ pub(super) async fn propose_raise(client: &Client, to: u16) -> Result<(), String
 }
 
 pub(crate) fn register_metric(is_pending: bool, registry: &mut Registry) {
-    let help =
-        "1 while the node serves nothing, because the data of an older release is not raised yet";
-    registry.register(
-        "usher_upgrade_waiting",
-        help,
-        ConstGauge::new(i64::from(is_pending)),
-    );
+    let help = "1 while the node serves nothing, because the data of an older release is not raised yet";
+    registry.register("usher_upgrade_waiting", help, ConstGauge::new(i64::from(is_pending)));
 }
 
 /// The reason why a node is not ready while a shard has not followed the catalogue.

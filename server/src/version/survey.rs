@@ -44,9 +44,7 @@ impl NodeRelease {
             None => format!(
                 "node {id} does not answer: start it, or if it is lost, replace it (docs/operators/membership.md)"
             ),
-            Some(release) => format!(
-                "node {id} runs release {release}, which supports version {supports}: upgrade it"
-            ),
+            Some(release) => format!("node {id} runs release {release}, which supports version {supports}: upgrade it"),
         })
     }
 }
@@ -60,11 +58,7 @@ pub async fn survey(client: &Client, replicas: &Replicas) -> Result<Survey, Stri
 }
 
 /// Like [`survey`], with a time limit for each answer.
-pub async fn survey_within(
-    client: &Client,
-    replicas: &Replicas,
-    timeout: Duration,
-) -> Result<Survey, String> {
+pub async fn survey_within(client: &Client, replicas: &Replicas, timeout: Duration) -> Result<Survey, String> {
     let (current, mut nodes) = replicas.catalogue.read(|catalogue, _, _| {
         let registered = catalogue.registry().nodes().map(|(node, _)| node);
         (catalogue.version(), registered.collect::<Vec<u64>>())
@@ -92,10 +86,7 @@ pub async fn survey_within(
             },
         }
     });
-    let nodes: Vec<NodeRelease> = futures::stream::iter(asked)
-        .buffered(CONCURRENT_MAX)
-        .collect()
-        .await;
+    let nodes: Vec<NodeRelease> = futures::stream::iter(asked).buffered(CONCURRENT_MAX).collect().await;
     Ok(evaluate(current, nodes))
 }
 
@@ -129,15 +120,9 @@ mod tests {
 
     #[test]
     fn the_common_version_is_supported_by_every_node_that_must_also_answer() {
-        let all = evaluate(
-            1,
-            vec![node(1, Some("0.2.0"), 2), node(2, Some("0.2.0"), 2)],
-        );
+        let all = evaluate(1, vec![node(1, Some("0.2.0"), 2), node(2, Some("0.2.0"), 2)]);
         assert_eq!((all.common, all.missing.len()), (2, 0));
-        let old = evaluate(
-            1,
-            vec![node(1, Some("0.2.0"), 2), node(2, Some("0.1.0"), 1)],
-        );
+        let old = evaluate(1, vec![node(1, Some("0.2.0"), 2), node(2, Some("0.1.0"), 1)]);
         assert_eq!((old.common, old.missing.len()), (1, 1));
         assert!(old.missing[0].contains("node 2 runs release 0.1.0"));
         let silent = evaluate(1, vec![node(1, Some("0.2.0"), 2), node(2, None, 0)]);
@@ -150,10 +135,7 @@ mod tests {
         let raised = evaluate(2, vec![node(1, Some("0.2.0"), 2), node(2, None, 0)]);
         assert_eq!(raised.common, 2);
         let newest = version::NEWEST;
-        let newer = evaluate(
-            2,
-            vec![node(1, Some("0.2.0"), newest), node(2, Some("9.0"), 99)],
-        );
+        let newer = evaluate(2, vec![node(1, Some("0.2.0"), newest), node(2, Some("9.0"), 99)]);
         assert_eq!((newer.common, newer.missing.len()), (newest, 0));
     }
 }

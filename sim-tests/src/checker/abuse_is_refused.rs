@@ -8,27 +8,24 @@ use super::RunRecord;
 use crate::client::Reply;
 
 pub(super) fn check(record: &RunRecord) -> Vec<String> {
-    let granted = record
-        .forbidden_requests
-        .iter()
-        .filter_map(|forbidden_request| {
-            let Reply::Answered(status, _) = &forbidden_request.reply else {
-                return None;
-            };
-            let code = forbidden_request.reply.code();
-            // A node that has just joined may not have the event yet.
-            let behind = code == "EVENT_UNKNOWN";
-            // A token can have expired because a clock jumped. It gives no access either.
-            let unauthenticated = code == "UNAUTHENTICATED";
-            let later = *status >= 500 || *status == 429 || behind || unauthenticated;
-            let refused = forbidden_request.allowed.contains(&code.as_str());
-            (!later && !refused).then(|| {
-                format!(
-                    "{} tried {} and was answered with {code}, not {:?}",
-                    forbidden_request.who, forbidden_request.what, forbidden_request.allowed
-                )
-            })
-        });
+    let granted = record.forbidden_requests.iter().filter_map(|forbidden_request| {
+        let Reply::Answered(status, _) = &forbidden_request.reply else {
+            return None;
+        };
+        let code = forbidden_request.reply.code();
+        // A node that has just joined may not have the event yet.
+        let behind = code == "EVENT_UNKNOWN";
+        // A token can have expired because a clock jumped. It gives no access either.
+        let unauthenticated = code == "UNAUTHENTICATED";
+        let later = *status >= 500 || *status == 429 || behind || unauthenticated;
+        let refused = forbidden_request.allowed.contains(&code.as_str());
+        (!later && !refused).then(|| {
+            format!(
+                "{} tried {} and was answered with {code}, not {:?}",
+                forbidden_request.who, forbidden_request.what, forbidden_request.allowed
+            )
+        })
+    });
     granted.collect()
 }
 

@@ -35,8 +35,7 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
         .collect();
     let refunds: BTreeSet<&str> = evidence.refunds().collect();
     let moved = evidence.moved();
-    let is_cancelled =
-        |order: &str| evidence.cancelled || evidence.of_cancelled_events.contains(order);
+    let is_cancelled = |order: &str| evidence.cancelled || evidence.of_cancelled_events.contains(order);
     let may_be_refunded = |order: &str| refunds.contains(order);
     let mut wrong = Vec::new();
     for success in &evidence.successes {
@@ -44,15 +43,12 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
         match success.kind {
             SuccessKind::Paid => {
                 let kept = order.is_some_and(|order| {
-                    let known: BTreeSet<_> =
-                        order.tickets.iter().map(ToString::to_string).collect();
+                    let known: BTreeSet<_> = order.tickets.iter().map(ToString::to_string).collect();
                     let refunded = order.phase == "refunded" && may_be_refunded(&success.order);
                     // A single ticket is refunded before the rest, and the second request may fail.
-                    let partly = order.phase == "paid"
-                        && order.amount < success.amount
-                        && may_be_refunded(&success.order);
-                    let has_other_seats =
-                        order.phase == "paid" && moved.contains(success.order.as_str());
+                    let partly =
+                        order.phase == "paid" && order.amount < success.amount && may_be_refunded(&success.order);
+                    let has_other_seats = order.phase == "paid" && moved.contains(success.order.as_str());
                     if refunded || partly || has_other_seats {
                         return true;
                     }
@@ -79,9 +75,7 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
                     ));
                 }
             }
-            SuccessKind::RefundRequested
-            | SuccessKind::AmountRefundRequested
-            | SuccessKind::MoveRequested => {}
+            SuccessKind::RefundRequested | SuccessKind::AmountRefundRequested | SuccessKind::MoveRequested => {}
             SuccessKind::Cancelled => {
                 if order.is_some() {
                     wrong.push(format!(
@@ -163,8 +157,7 @@ mod tests {
     /// A buyer cancelled an order and got no answer. Afterwards a linearizable read still showed it as held, and then the
     /// cancellation was applied.
     #[test]
-    fn a_hold_can_be_lost_to_a_cancellation_without_an_answer_but_not_to_a_refused_or_foreign_one()
-    {
+    fn a_hold_can_be_lost_to_a_cancellation_without_an_answer_but_not_to_a_refused_or_foreign_one() {
         let id = catalogue::text::id(OrderId::new(ShardId(1), 7).0);
         let path = format!("/api/v1/orders/{id}");
         let cancel = |who, reply| {

@@ -58,10 +58,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
 }
 
 /// The seats of each admission, by the tour of its phase or else by its event.
-fn seats(
-    holdings: &Holdings<'_>,
-    admissions: &BTreeMap<OrderId, Admission>,
-) -> BTreeMap<(EventId, Admission), u32> {
+fn seats(holdings: &Holdings<'_>, admissions: &BTreeMap<OrderId, Admission>) -> BTreeMap<(EventId, Admission), u32> {
     let mut sums = BTreeMap::new();
     for ((_, event, _), (tour, orders)) in holdings {
         for (order, seats) in *orders {

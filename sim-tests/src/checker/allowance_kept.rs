@@ -11,16 +11,12 @@ use ledger::{BuyerId, EventId, ShardId};
 use super::RunRecord;
 
 pub(super) fn check(record: &RunRecord) -> Vec<String> {
-    let mut seat_counts: BTreeMap<(EventId, BuyerId), BTreeMap<(ShardId, EventId), u32>> =
-        BTreeMap::new();
+    let mut seat_counts: BTreeMap<(EventId, BuyerId), BTreeMap<(ShardId, EventId), u32>> = BTreeMap::new();
     let mut wrong = Vec::new();
     for entry in record.by_time() {
         for person in &entry.buyers {
             let shards = seat_counts.entry((person.tour, person.buyer)).or_default();
-            shards.insert(
-                (entry.shard, person.event),
-                person.of_orders - person.by_office,
-            );
+            shards.insert((entry.shard, person.event), person.of_orders - person.by_office);
             let all: u32 = shards.values().sum();
             let agrees = person.ledger_count == person.of_orders;
             if !agrees || person.largest > person.order_max || all > person.max {
@@ -65,15 +61,8 @@ mod tests {
         assert!(check(&with(vec![count(1, 1, 5, 5, 5), count(2, 2, 3, 3, 3)])).is_empty());
         assert_eq!(check(&with(vec![count(1, 1, 9, 9, 6)])).len(), 1);
         assert_eq!(check(&with(vec![count(1, 1, 7, 7, 7)])).len(), 1);
-        assert_eq!(
-            check(&with(vec![count(1, 1, 5, 5, 5), count(2, 2, 4, 4, 4)])).len(),
-            1
-        );
-        assert_eq!(
-            check(&with(vec![count(1, 1, 3, 5, 5)])).len(),
-            1,
-            "it leaks"
-        );
+        assert_eq!(check(&with(vec![count(1, 1, 5, 5, 5), count(2, 2, 4, 4, 4)])).len(), 1);
+        assert_eq!(check(&with(vec![count(1, 1, 3, 5, 5)])).len(), 1, "it leaks");
     }
 
     #[test]
@@ -81,10 +70,7 @@ mod tests {
         for (tour, violations) in [(9, 0), (1, 1)] {
             let mut other = count(1, 2, 4, 4, 4);
             (other.buyers[0].event, other.buyers[0].tour) = (EventId(9), EventId(tour));
-            assert_eq!(
-                check(&with(vec![count(1, 1, 5, 5, 5), other])).len(),
-                violations
-            );
+            assert_eq!(check(&with(vec![count(1, 1, 5, 5, 5), other])).len(), violations);
         }
     }
 

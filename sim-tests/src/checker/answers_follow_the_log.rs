@@ -43,9 +43,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             Claim::Held(seat_count) => {
                 let before = times.held.iter().filter(|(at, _)| *at <= op.returned);
                 let all: u16 = before.map(|(_, seat_count)| *seat_count).sum();
-                times
-                    .opened
-                    .filter(|_| all >= seat_count || times.is_decided_at_once)
+                times.opened.filter(|_| all >= seat_count || times.is_decided_at_once)
             }
             Claim::Paid => times.paid,
             Claim::Closed => times.closed,
@@ -98,10 +96,7 @@ fn claim(op: &Op) -> Option<(OrderId, Claim)> {
         ("POST", 201) if path == "/api/v1/seats/reserve" => {
             let count = |seat: &serde_json::Value| seat["count"].as_u64().unwrap_or(1);
             let seat_count: u64 = body["seats"].as_array()?.iter().map(count).sum();
-            Some((
-                parse_order(body["order_id"].as_str()?)?,
-                Claim::Held(seat_count as u16),
-            ))
+            Some((parse_order(body["order_id"].as_str()?)?, Claim::Held(seat_count as u16)))
         }
         ("POST", 200) if path.ends_with("/pay") => Some((order_in(path)?, Claim::Paid)),
         ("DELETE", 200) if path.ends_with("/hold") => Some((order_in(path)?, Claim::Closed)),
@@ -135,8 +130,7 @@ fn orders(record: &RunRecord) -> BTreeMap<OrderId, OrderTimes> {
         }
     }
     for applied in record.entries.iter().flat_map(|entry| &entry.commands) {
-        if let (Command::OpenOrder(open), Ok(Acceptance::OrderHeld { .. })) =
-            (&applied.command, &applied.outcome)
+        if let (Command::OpenOrder(open), Ok(Acceptance::OrderHeld { .. })) = (&applied.command, &applied.outcome)
             && open.instead_of.is_some()
             && !applied.changes.is_empty()
         {
@@ -158,30 +152,17 @@ mod tests {
     fn an_acknowledgement_before_its_entry_is_a_violation() {
         let of = order(1, 1);
         let run = |opened: u64, paid: u64| {
-            let open = vec![
-                Change::OrderOpened { order: of },
-                Change::SeatsHeld(seat(of, 1)),
-            ];
+            let open = vec![Change::OrderOpened { order: of }, Change::SeatsHeld(seat(of, 1))];
             let pay = vec![Change::OrderPaid {
                 order: of,
                 amount: Money(5),
             }];
             let mut record = with(vec![entry(1, 1, opened, open), entry(1, 2, paid, pay)]);
             let held = json!({"order_id": text(of), "seats": [{"seat_id": "A-1-2"}]});
-            let mut reserve = op(
-                "ann",
-                100,
-                200,
-                "POST",
-                "/api/v1/seats/reserve",
-                Some((201, held)),
-            );
+            let mut reserve = op("ann", 100, 200, "POST", "/api/v1/seats/reserve", Some((201, held)));
             reserve.key = Some("k".to_owned());
             let path = format!("/api/v1/orders/{}/pay", text(of));
-            record.ops = vec![
-                reserve,
-                op("ann", 300, 400, "POST", &path, Some((200, json!({})))),
-            ];
+            record.ops = vec![reserve, op("ann", 300, 400, "POST", &path, Some((200, json!({}))))];
             check(&record).len()
         };
         assert_eq!(run(150, 350), 0);

@@ -35,14 +35,8 @@ pub(super) struct ArchiveWatch {
 }
 
 impl ArchiveWatch {
-    pub(super) fn steps_after(
-        &mut self,
-        ledger: &Ledger,
-        index: u64,
-        command: &Command,
-    ) -> Vec<ArchiveStep> {
-        self.watched
-            .extend(ledger.sealed_events().map(|(event, _)| event));
+    pub(super) fn steps_after(&mut self, ledger: &Ledger, index: u64, command: &Command) -> Vec<ArchiveStep> {
+        self.watched.extend(ledger.sealed_events().map(|(event, _)| event));
         let unclaimed = match command {
             Command::RecordPayment { order, .. } | Command::RecordLatePayment { order, .. } => {
                 // An unclaimed payment stays in the ledger after it has gone back.
@@ -79,13 +73,7 @@ impl ArchiveWatch {
 fn content(ledger: &Ledger, event: EventId) -> String {
     let orders = ledger.orders().into_iter().filter(|it| it.event == event);
     let orders: Vec<_> = orders
-        .map(|order| {
-            (
-                order.save(),
-                ledger.booking(order),
-                ledger.disputes_of(order.id),
-            )
-        })
+        .map(|order| (order.save(), ledger.booking(order), ledger.disputes_of(order.id)))
         .collect();
     let tickets = ledger.tickets().of_event(event).map(|all| all.list());
     let (seats, invoices) = (ledger.counts(event), ledger.last_invoices(event));
@@ -103,8 +91,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             format!("shard {} entry {}", step.shard, step.index),
         );
         let (before, was_dropped) = *sealed.entry(key).or_insert((step, false));
-        let has_to_agree =
-            step.state == MarkState::Sealed || step.state == MarkState::Open && was_dropped;
+        let has_to_agree = step.state == MarkState::Sealed || step.state == MarkState::Open && was_dropped;
         if has_to_agree && step.content != before.content {
             wrong.push(format!(
                 "{at}: {:?} was sealed as {}, and is {}",
@@ -112,9 +99,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             ));
         }
         if let Some(order) = step.unclaimed.filter(|order| before.orders.contains(order)) {
-            wrong.push(format!(
-                "{at}: the payment of the archived order {order} is returned"
-            ));
+            wrong.push(format!("{at}: the payment of the archived order {order} is returned"));
         }
         match step.state {
             MarkState::Sealed => sealed.insert(key, (step, false)),
@@ -152,20 +137,13 @@ mod tests {
     #[test]
     fn an_event_may_change_only_after_its_seal_has_ended() {
         let broken = [(Sealed, "a", None), (Open, "b", None)];
-        let restored = [
-            (Sealed, "c", None),
-            (Dropped, "", Some(2)),
-            (Open, "c", None),
-        ];
+        let restored = [(Sealed, "c", None), (Dropped, "", Some(2)), (Open, "c", None)];
         assert_eq!(violations(&[&broken[..], &restored[..]].concat()), 0);
         assert_eq!(violations(&[(Sealed, "a", None), (Sealed, "b", None)]), 1);
         assert_eq!(
             violations(&[(Sealed, "a", None), (Dropped, "", None), (Open, "b", None)]),
             1
         );
-        assert_eq!(
-            violations(&[(Sealed, "a", None), (Dropped, "", Some(1))]),
-            1
-        );
+        assert_eq!(violations(&[(Sealed, "a", None), (Dropped, "", Some(1))]), 1);
     }
 }

@@ -11,10 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use ledger::change::Change;
 use ledger::command::{OpenOrder, Want};
 use ledger::events::{Audience, EventPlan};
-use ledger::{
-    Acceptance, Command, EventId, LegKey, OrderId, Rejection, SectionKey, SectionNo, ShardId,
-    Timestamp,
-};
+use ledger::{Acceptance, Command, EventId, LegKey, OrderId, Rejection, SectionKey, SectionNo, ShardId, Timestamp};
 
 use super::RunRecord;
 use super::run_record::{AppliedCommand, SectionCount};
@@ -65,12 +62,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
 
 impl<'a> Shard<'a> {
     fn install(&mut self, applied: &'a AppliedCommand) {
-        let is_news = |it: &Change| {
-            matches!(
-                it,
-                Change::EventInstalled { .. } | Change::RulesChanged { .. }
-            )
-        };
+        let is_news = |it: &Change| matches!(it, Change::EventInstalled { .. } | Change::RulesChanged { .. });
         if let Command::InstallEvent(plan) = &applied.command
             && applied.changes.iter().any(is_news)
         {
@@ -83,13 +75,10 @@ impl<'a> Shard<'a> {
         let (plan, event) = (self.plans.get(&key.event)?, key.event);
         let pools = plan.area(key.section)?.pools.iter().map(|pool| {
             let all = (0..plan.sections.len() as u16).map(SectionNo);
-            let members =
-                all.filter(|it| plan.area(*it).is_some_and(|area| area.pools.contains(pool)));
+            let members = all.filter(|it| plan.area(*it).is_some_and(|area| area.pools.contains(pool)));
             Limit {
                 capacity: pool.capacity.into(),
-                sections: members
-                    .map(|section| SectionKey { event, section })
-                    .collect(),
+                sections: members.map(|section| SectionKey { event, section }).collect(),
             }
         });
         let own = Limit {
@@ -105,9 +94,9 @@ impl<'a> Shard<'a> {
         for change in &applied.changes {
             let (moved, sign) = match change {
                 Change::SeatsHeld(moved) => (moved, 1),
-                Change::SeatsFreed(moved)
-                | Change::SaleRevoked(moved)
-                | Change::SeatReturned { seat: moved, .. } => (moved, -1),
+                Change::SeatsFreed(moved) | Change::SaleRevoked(moved) | Change::SeatReturned { seat: moved, .. } => {
+                    (moved, -1)
+                }
                 _ => continue,
             };
             for places in [&mut added, &mut self.taken] {
@@ -117,9 +106,7 @@ impl<'a> Shard<'a> {
         let mut limits = added.keys().filter_map(|it| self.limits(*it)).flatten();
         let limit = limits.find(|it| it.sum(&added) > 0 && it.sum(&self.taken) > it.capacity)?;
         let (taken, Limit { capacity, sections }) = (limit.sum(&self.taken), limit);
-        Some(format!(
-            "{taken} of {capacity} places of {sections:?} are taken"
-        ))
+        Some(format!("{taken} of {capacity} places of {sections:?} are taken"))
     }
 
     fn judge_order(&mut self, applied: &'a AppliedCommand, now: Timestamp) -> Option<String> {
@@ -131,36 +118,24 @@ impl<'a> Shard<'a> {
             .iter()
             .find(|it| matches!(it, Change::OrderOpened { .. }))?;
         self.orders.insert(open.order, open);
-        let plan = self
-            .plans
-            .get(&open.event)
-            .filter(|_| open.office.is_none())?;
+        let plan = self.plans.get(&open.event).filter(|_| open.office.is_none())?;
         let replaced = open.instead_of.and_then(|it| self.orders.get(&it));
-        let kept = standing(
-            open.event,
-            replaced.iter().flat_map(|it| &it.legs).map(|it| &it.want),
-        );
+        let kept = standing(open.event, replaced.iter().flat_map(|it| &it.legs).map(|it| &it.want));
         let is_on_sale = |section| {
             plan.area(section).is_none_or(|it| {
-                let is_admitted = it.audience == Audience::Public
-                    || it.audience == Audience::Code && open.voucher.is_some();
+                let is_admitted =
+                    it.audience == Audience::Public || it.audience == Audience::Code && open.voucher.is_some();
                 is_admitted && it.opens_at <= now && now < it.ends_at
             })
         };
         let mut wanted = standing(open.event, open.legs.iter().map(|it| &it.want)).into_iter();
-        let (key, _) =
-            wanted.find(|(key, count)| !is_on_sale(key.section) && kept.get(key) < Some(count))?;
-        Some(format!(
-            "{} was opened while {key:?} was not on sale",
-            open.order
-        ))
+        let (key, _) = wanted.find(|(key, count)| !is_on_sale(key.section) && kept.get(key) < Some(count))?;
+        Some(format!("{} was opened while {key:?} was not on sale", open.order))
     }
 
     /// Judges requests that only have areas of this shard, and no share of a phase.
     fn judge_refusal(&mut self, applied: &AppliedCommand, here: ShardId) -> Option<String> {
-        let (Ok(Acceptance::OrderRefused(why) | Acceptance::LegRefused(why)) | Err(why)) =
-            &applied.outcome
-        else {
+        let (Ok(Acceptance::OrderRefused(why) | Acceptance::LegRefused(why)) | Err(why)) = &applied.outcome else {
             return None;
         };
         let (leg, event, wanted) = match &applied.command {
@@ -171,29 +146,17 @@ impl<'a> Shard<'a> {
                     order: open.order,
                     leg: 0,
                 };
-                (
-                    leg,
-                    open.event,
-                    open.legs.iter().map(|it| &it.want).collect(),
-                )
+                (leg, open.event, open.legs.iter().map(|it| &it.want).collect())
             }
             _ => return None,
         };
-        let plan = self
-            .plans
-            .get(&event)
-            .filter(|it| it.rules.tour.is_none())?;
+        let plan = self.plans.get(&event).filter(|it| it.rules.tour.is_none())?;
         let are_areas = wanted.iter().all(|it| plan.area_of(it).is_some());
         (are_areas && self.refused.insert(leg)).then_some(())?;
         let wanted = standing(event, wanted.into_iter());
         let mut limits = wanted.keys().filter_map(|it| self.limits(*it)).flatten();
         let fits = limits.all(|it| it.sum(&self.taken) + it.sum(&wanted) <= it.capacity);
-        fits.then(|| {
-            format!(
-                "{} was refused {wanted:?}, which the capacities allow",
-                leg.order
-            )
-        })
+        fits.then(|| format!("{} was refused {wanted:?}, which the capacities allow", leg.order))
     }
 
     fn compare(&self, section: &SectionCount) -> Option<String> {
@@ -201,16 +164,9 @@ impl<'a> Shard<'a> {
             .limits(section.key)?
             .into_iter()
             .map(|it| it.capacity - it.sum(&self.taken));
-        let expected = (
-            self.taken.get(&section.key).copied().unwrap_or(0),
-            left.min()?.max(0),
-        );
-        let found = (
-            section.counts.taken().into(),
-            section.counts.available.into(),
-        );
-        (found != expected)
-            .then(|| format!("{expected:?} places are taken and left, but it is {section:?}"))
+        let expected = (self.taken.get(&section.key).copied().unwrap_or(0), left.min()?.max(0));
+        let found = (section.counts.taken().into(), section.counts.available.into());
+        (found != expected).then(|| format!("{expected:?} places are taken and left, but it is {section:?}"))
     }
 }
 
@@ -241,10 +197,7 @@ mod tests {
             opens_at: Timestamp(0),
             ends_at: Timestamp(2_000),
             is_added: true,
-            pools: vec![CapacityPool {
-                number: 0,
-                capacity: 3,
-            }],
+            pools: vec![CapacityPool { number: 0, capacity: 3 }],
         };
         let section = SectionPlan {
             area: Some(Box::new(area)),
@@ -255,10 +208,7 @@ mod tests {
         let install = Command::InstallEvent(Box::new(examples::event(event, vec![section; 2])));
         let first = caused(
             install,
-            vec![
-                Change::EventInstalled { event, version: 1 },
-                Change::SeatsHeld(other),
-            ],
+            vec![Change::EventInstalled { event, version: 1 }, Change::SeatsHeld(other)],
         );
         let commands = [vec![first], commands].concat();
         check(&with(vec![Entry {
@@ -286,9 +236,7 @@ mod tests {
         let refused = |count| {
             let mut applied = opening(order(1, 1), 0, count);
             applied.changes.clear();
-            applied.outcome = Ok(Acceptance::OrderRefused(Rejection::NotEnoughSeats {
-                left: 0,
-            }));
+            applied.outcome = Ok(Acceptance::OrderRefused(Rejection::NotEnoughSeats { left: 0 }));
             violations(0, vec![applied], Vec::new())
         };
         assert_eq!([2, 3].map(refused), [1, 0]);

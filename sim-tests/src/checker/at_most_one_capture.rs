@@ -28,15 +28,11 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
         }
         // A buyer can pay a hosted page twice. Both payments then have its key.
         if let Some(attempt) = attempt_in(&payment.key)
-            && *keys
-                .entry((&payment.order, attempt))
-                .or_insert(&payment.key)
-                != payment.key
+            && *keys.entry((&payment.order, attempt)).or_insert(&payment.key) != payment.key
         {
             wrong.push(format!("{payment:?}: its attempt has another payment"));
         }
-        *charged.entry(&payment.order).or_default() +=
-            u64::from(payment.state == ProviderState::Captured);
+        *charged.entry(&payment.order).or_default() += u64::from(payment.state == ProviderState::Captured);
     }
     let twice = charged.into_iter().filter(|(_, times)| *times > 1);
     wrong.extend(twice.map(|(order, _)| format!("{order} was charged twice")));
@@ -71,24 +67,9 @@ mod tests {
             .len()
         };
         let taken = payment("b", ProviderState::Captured, 1, 0);
-        assert_eq!(
-            run(vec![
-                payment("a", ProviderState::Declined, 0, 0),
-                taken.clone()
-            ]),
-            0
-        );
-        assert_eq!(
-            run(vec![
-                payment("a", ProviderState::Refunded, 1, 1),
-                taken.clone()
-            ]),
-            0
-        );
-        assert_eq!(
-            run(vec![payment("a", ProviderState::Captured, 1, 0), taken]),
-            1
-        );
+        assert_eq!(run(vec![payment("a", ProviderState::Declined, 0, 0), taken.clone()]), 0);
+        assert_eq!(run(vec![payment("a", ProviderState::Refunded, 1, 1), taken.clone()]), 0);
+        assert_eq!(run(vec![payment("a", ProviderState::Captured, 1, 0), taken]), 1);
         assert_eq!(run(vec![payment("a", ProviderState::Captured, 2, 0)]), 1);
         assert_eq!(run(vec![payment("a", ProviderState::Refunded, 1, 2)]), 1);
         let returned = |hash: &str, attempt: &str| {

@@ -17,8 +17,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
                 ));
             }
             if before.invoice.issued.exists() && !has_documents_of(after, before) {
-                let [before, after] =
-                    [before, after].map(|it| (&it.invoice, &it.invoiced, &it.corrected));
+                let [before, after] = [before, after].map(|it| (&it.invoice, &it.invoiced, &it.corrected));
                 wrong.push(format!(
                     "entry {index} changes the documents of {order} from {before:?} to {after:?}"
                 ));
@@ -58,9 +57,7 @@ mod tests {
         };
         let append = |books: &mut Books| {
             let accounts = [Account::Sales, Account::PendingRefunds];
-            books
-                .postings
-                .push(posting(PostingKind::Refund, accounts, 10));
+            books.postings.push(posting(PostingKind::Refund, accounts, 10));
             books.invoice.corrections.push(Correction::default());
         };
         assert_eq!(violations(append), 0);

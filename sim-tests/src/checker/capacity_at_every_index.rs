@@ -13,13 +13,9 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             let counts = section.counts;
             let whole = section.capacity.is_none_or(|it| it == counts.capacity());
             let seen = section.by_seat.is_none_or(|seats| seats == counts);
-            let tickets = section.tickets == counts.sold + section.on_sale
-                && section.tickets <= counts.capacity();
+            let tickets = section.tickets == counts.sold + section.on_sale && section.tickets <= counts.capacity();
             if !whole || !seen || !tickets {
-                wrong.push(format!(
-                    "shard {} entry {}: {section:?}",
-                    entry.shard, entry.index
-                ));
+                wrong.push(format!("shard {} entry {}: {section:?}", entry.shard, entry.index));
             }
         }
     }

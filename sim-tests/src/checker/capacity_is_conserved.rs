@@ -8,8 +8,7 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
     let mut sum = 0;
     let mut wrong = Vec::new();
     for section in sections {
-        let all =
-            section.available + section.held + section.pinned + section.sold + section.blocked;
+        let all = section.available + section.held + section.pinned + section.sold + section.blocked;
         sum += u64::from(all);
         if (section.sold + section.on_sale) as usize != section.sold_seats.len() {
             wrong.push(format!(
@@ -27,10 +26,7 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
         }
     }
     if sum != evidence.capacity {
-        wrong.push(format!(
-            "{sum} seats, and the capacity is {}",
-            evidence.capacity
-        ));
+        wrong.push(format!("{sum} seats, and the capacity is {}", evidence.capacity));
     }
     wrong
 }

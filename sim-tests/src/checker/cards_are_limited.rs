@@ -23,15 +23,10 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             Command::OpenOrder(open) => {
                 seats.insert(
                     open.order,
-                    open.legs
-                        .iter()
-                        .map(|leg| u32::from(leg.want.count()))
-                        .sum(),
+                    open.legs.iter().map(|leg| u32::from(leg.want.count())).sum(),
                 );
             }
-            Command::StartPayment {
-                order, instrument, ..
-            } => cards.extend(instrument.map(|card| (*order, card))),
+            Command::StartPayment { order, instrument, .. } => cards.extend(instrument.map(|card| (*order, card))),
             _ => {}
         }
         for change in &applied.changes {
@@ -42,8 +37,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             else {
                 continue;
             };
-            let Some(((tour, rules), card)) = tours.get(&order.event).zip(cards.get(&order.order))
-            else {
+            let Some(((tour, rules), card)) = tours.get(&order.event).zip(cards.get(&order.order)) else {
                 continue;
             };
             let orders = sold.entry((*tour, *card)).or_default();
@@ -53,10 +47,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             };
             let all: u32 = orders.values().sum();
             if all > u32::from(rules.buyer_seats_max) * BUYERS_PER_INSTRUMENT_MAX {
-                let orders: Vec<_> = orders
-                    .iter()
-                    .map(|(id, seats)| format!("{id} ({seats})"))
-                    .collect();
+                let orders: Vec<_> = orders.iter().map(|(id, seats)| format!("{id} ({seats})")).collect();
                 wrong.push(format!(
                     "with {}, its card has paid for {all} seats of a tour: {}",
                     order.order,

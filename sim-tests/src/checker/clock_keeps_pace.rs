@@ -88,10 +88,7 @@ mod tests {
         assert_eq!(run(3_660_000), 1, "an hour's leap");
         assert_eq!(run(50_000), 1, "it stood still");
         assert_eq!(run(49_000), 3, "the stamp went back, and the clock with it");
-        let mut entries = vec![
-            entry(1, 1, 5_000, Vec::new()),
-            entry(1, 2, 5_010, Vec::new()),
-        ];
+        let mut entries = vec![entry(1, 1, 5_000, Vec::new()), entry(1, 2, 5_010, Vec::new())];
         entries[1].clock = Timestamp(4_000);
         assert_eq!(check(&with(entries)).len(), 1, "the ledger's went back");
     }

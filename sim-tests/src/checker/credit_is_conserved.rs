@@ -20,16 +20,15 @@ impl Credits {
         for (account, amount) in ledger.balances().iter() {
             *self.balances.entry(account).or_default() += amount.0;
         }
-        self.orders
-            .extend(ledger.orders().into_iter().filter_map(|order| {
-                let credit = order.credit()?;
-                let account = Account {
-                    buyer: order.buyer,
-                    issuer: credit.issuer,
-                    currency: ledger.event(order.event)?.plan.rules.currency,
-                };
-                Some((order.id, account, credit))
-            }));
+        self.orders.extend(ledger.orders().into_iter().filter_map(|order| {
+            let credit = order.credit()?;
+            let account = Account {
+                buyer: order.buyer,
+                issuer: credit.issuer,
+                currency: ledger.event(order.event)?.plan.rules.currency,
+            };
+            Some((order.id, account, credit))
+        }));
     }
 }
 
@@ -43,20 +42,16 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
         *surplus.entry(*account).or_default() += credit.spent.signed() - credit.granted.signed();
         let kept = evidence.fees.get(order).copied().unwrap_or(0);
         // Credit stays valid if its money is refunded in the provider's dashboard, or bounces.
-        let undone = evidence
-            .payments_of(*order)
-            .filter(|it| it.may_void_tickets());
+        let undone = evidence.payments_of(*order).filter(|it| it.may_void_tickets());
         let gone: u64 = undone.map(|it| it.by_people.returned + it.disputed()).sum();
         if credit.granted > credit.spent + Money(kept) + Money(gone) {
-            wrong.push(format!(
-                "{order} has {credit:?}, and the organizer keeps {kept}"
-            ));
+            wrong.push(format!("{order} has {credit:?}, and the organizer keeps {kept}"));
         }
     }
     let unexplained = surplus.into_iter().filter(|(_, surplus)| *surplus != 0);
-    wrong.extend(unexplained.map(|(account, surplus)| {
-        format!("{account:?} has {surplus} more than its orders explain")
-    }));
+    wrong.extend(
+        unexplained.map(|(account, surplus)| format!("{account:?} has {surplus} more than its orders explain")),
+    );
     wrong
 }
 
@@ -103,9 +98,6 @@ mod tests {
             check(&evidence).len()
         };
         assert_eq!(violations(100, 30), 0);
-        assert_eq!(
-            [violations(100, 90), violations(100, 0), violations(80, 30)],
-            [1, 1, 1]
-        );
+        assert_eq!([violations(100, 90), violations(100, 0), violations(80, 30)], [1, 1, 1]);
     }
 }

@@ -87,11 +87,7 @@ fn recompute(room: &RoomView, drawn: &DrawnView, wrong: &mut Vec<String>) {
     if expected != drawn.positions {
         note("its positions do not follow");
     }
-    let once: BTreeSet<_> = drawn
-        .positions
-        .iter()
-        .filter(|at| **at < drawn.people)
-        .collect();
+    let once: BTreeSet<_> = drawn.positions.iter().filter(|at| **at < drawn.people).collect();
     if once.len() as u64 != drawn.people {
         note("a position was given twice, or never");
     }
@@ -109,9 +105,7 @@ fn published(record: &RunRecord, room: &RoomView, wrong: &mut Vec<String>) {
             continue;
         }
         let is_same = room.closed.is_some_and(|closed| {
-            draw["root"] == hex(&closed.root).as_str()
-                && draw["n"] == closed.people
-                && draw["round"] == closed.round
+            draw["root"] == hex(&closed.root).as_str() && draw["n"] == closed.people && draw["round"] == closed.round
         });
         if !is_same {
             wrong.push(format!("{} received another draw: {draw}", op.who));
@@ -153,15 +147,7 @@ fn root_with_groups(leaves: &[Vec<u8>], groups: &GroupsView) -> Hash {
     let mut terms = (groups.exempt.len() as u64).to_be_bytes().to_vec();
     terms.extend(groups.exempt.iter().flat_map(|tag| tag.to_be_bytes()));
     terms.extend(groups.unverified.iter().flat_map(|it| it.to_be_bytes()));
-    Sha256::digest(
-        [
-            &b"usher roster 3"[..],
-            &root(leaves),
-            &Sha256::digest(terms),
-        ]
-        .concat(),
-    )
-    .into()
+    Sha256::digest([&b"usher roster 3"[..], &root(leaves), &Sha256::digest(terms)].concat()).into()
 }
 
 /// RFC 6962 §2.1, written down literally.
@@ -255,9 +241,7 @@ mod tests {
         let public_value = test_value(round).to_vec();
         let seed = seed(2, &root, people, &public_value);
         let permutation = Permutation::new(&seed, people);
-        let positions = (0..people)
-            .filter_map(|index| permutation.position(index))
-            .collect();
+        let positions = (0..people).filter_map(|index| permutation.position(index)).collect();
         RoomView {
             groups: None,
             verified: Vec::new(),

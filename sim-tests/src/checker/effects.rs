@@ -41,12 +41,7 @@ pub(super) fn by_message(
     command: &Command,
     mut after: impl FnMut(&Ledger, &AppliedCommand),
 ) -> Option<Vec<AppliedCommand>> {
-    let Command::Deliver {
-        from,
-        first,
-        messages,
-    } = command
-    else {
+    let Command::Deliver { from, first, messages } = command else {
         return None;
     };
     messages.iter().find(|it| {
@@ -57,13 +52,21 @@ pub(super) fn by_message(
     })?;
     let mut ledger = before.clone();
     let each = (*first..).zip(messages).map(|(first, message)| {
-let pending = ledger.pending_transactions().find(|it| matches!(message, Message::Prepared { transaction, .. } if *transaction == it.number)).cloned();
-let single = Command::Deliver { from: *from, first, messages: vec![message.clone()] };
-let delivered = probes::without_counting(|| ledger.apply(stamp, &single));
-let decided = pending.and_then(|it| Some((it.command, ledger.outcome_of(it.number)?.outcome.clone())));
-let (command, outcome) = decided.unwrap_or((single, delivered));
-let applied = of(&mut ledger, command, outcome);
-after(&ledger, &applied);
-applied });
+        let pending = ledger
+            .pending_transactions()
+            .find(|it| matches!(message, Message::Prepared { transaction, .. } if *transaction == it.number))
+            .cloned();
+        let single = Command::Deliver {
+            from: *from,
+            first,
+            messages: vec![message.clone()],
+        };
+        let delivered = probes::without_counting(|| ledger.apply(stamp, &single));
+        let decided = pending.and_then(|it| Some((it.command, ledger.outcome_of(it.number)?.outcome.clone())));
+        let (command, outcome) = decided.unwrap_or((single, delivered));
+        let applied = of(&mut ledger, command, outcome);
+        after(&ledger, &applied);
+        applied
+    });
     Some(each.collect())
 }

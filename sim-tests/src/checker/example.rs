@@ -9,8 +9,8 @@ use ledger::journal::{Account, Posting, PostingKind};
 use ledger::outcome::LegSeats;
 use ledger::seat_list::SeatList;
 use ledger::{
-    Acceptance, BuyerId, Command, EventId, LegKey, Money, OrderId, PlaceMask, SeatNo, SectionKey,
-    SectionNo, ShardId, Timestamp, examples,
+    Acceptance, BuyerId, Command, EventId, LegKey, Money, OrderId, PlaceMask, SeatNo, SectionKey, SectionNo, ShardId,
+    Timestamp, examples,
 };
 use serde_json::Value;
 
@@ -70,10 +70,7 @@ pub fn opening(order: OrderRef, phase: u8, count: u16) -> AppliedCommand {
         office: None,
         source: ledger::SourceId::NONE,
     };
-    caused(
-        Command::OpenOrder(Box::new(open)),
-        vec![Change::OrderOpened { order }],
-    )
+    caused(Command::OpenOrder(Box::new(open)), vec![Change::OrderOpened { order }])
 }
 
 pub const PHASE: EventId = EventId(2);
@@ -148,11 +145,7 @@ pub fn cursor(next: u64) -> String {
 
 /// A history with these states of one order, each with the command that has led to it.
 pub fn with_books(states: Vec<(Option<Command>, Books)>) -> RunRecord {
-    let version = |(index, (command, books))| BooksVersion {
-        index,
-        command,
-        books,
-    };
+    let version = |(index, (command, books))| BooksVersion { index, command, books };
     let versions: Vec<BooksVersion> = (1..).zip(states).map(version).collect();
     RunRecord {
         books: OrderBooks([(order(1, 1).order, versions)].into()),
@@ -253,14 +246,7 @@ pub fn text(order: OrderRef) -> String {
 }
 
 /// A request of `who`.
-pub fn op(
-    who: &str,
-    from: u64,
-    to: u64,
-    method: &str,
-    path: &str,
-    reply: Option<(u16, Value)>,
-) -> Op {
+pub fn op(who: &str, from: u64, to: u64, method: &str, path: &str, reply: Option<(u16, Value)>) -> Op {
     Op {
         who: who.to_owned(),
         token: String::new(),
@@ -270,8 +256,6 @@ pub fn op(
         path: path.to_owned(),
         key: None,
         body: Value::Null,
-        reply: reply.map_or(Reply::Unknown, |(status, body)| {
-            Reply::Answered(status, body)
-        }),
+        reply: reply.map_or(Reply::Unknown, |(status, body)| Reply::Answered(status, body)),
     }
 }

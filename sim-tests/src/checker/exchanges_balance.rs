@@ -28,18 +28,10 @@ mod tests {
     #[test]
     fn a_new_order_needs_the_money_of_an_old_one() {
         let mut evidence = Evidence::default();
-        let paid = posting(
-            PostingKind::Payment,
-            [Account::Exchanges, Account::Sales],
-            10,
-        );
+        let paid = posting(PostingKind::Payment, [Account::Exchanges, Account::Sales], 10);
         evidence.journal.insert(OrderId(1), Totals::of([&paid]));
         assert_eq!(check(&evidence).len(), 1);
-        let given = posting(
-            PostingKind::Refund,
-            [Account::Sales, Account::Exchanges],
-            10,
-        );
+        let given = posting(PostingKind::Refund, [Account::Sales, Account::Exchanges], 10);
         evidence.journal.insert(OrderId(2), Totals::of([&given]));
         assert!(check(&evidence).is_empty());
     }

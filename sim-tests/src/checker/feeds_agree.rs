@@ -12,8 +12,7 @@ use super::RunRecord;
 use crate::feed_watch::ReplicaFeed;
 
 pub(super) fn check(record: &RunRecord) -> Vec<String> {
-    let name =
-        |replica: &ReplicaFeed| format!("group {} on node {}", replica.group, replica.node + 1);
+    let name = |replica: &ReplicaFeed| format!("group {} on node {}", replica.group, replica.node + 1);
     let mut wrong = Vec::new();
     for replica in &record.feeds.at_start {
         let found = lost_own_fact(replica, record.facts_of(ShardId(replica.group)));
@@ -36,13 +35,7 @@ fn lacks(replica: &ReplicaFeed, number: u64) -> bool {
 }
 
 fn lost_own_fact(replica: &ReplicaFeed, expected: &[FeedLine]) -> Option<String> {
-    let is_own = |line: &FeedLine| {
-        replica
-            .applied
-            .own
-            .iter()
-            .any(|own| own.contains(&line.index))
-    };
+    let is_own = |line: &FeedLine| replica.applied.own.iter().any(|own| own.contains(&line.index));
     let lost = expected
         .iter()
         .find(|line| lacks(replica, line.number) && is_own(line))?;
@@ -57,12 +50,8 @@ fn unfetched_fact(replica: &ReplicaFeed, all: &[ReplicaFeed]) -> Option<String> 
     let number = replica.gaps.first()?.end - 1;
     let mut peers = all.iter().filter(|peer| peer.group == replica.group);
     match peers.find(|peer| number < peer.end && !lacks(peer, number)) {
-        Some(peer) => Some(format!(
-            "it has not fetched fact {number} from node {}",
-            peer.node + 1
-        )),
-        None => (replica.missing > 0)
-            .then(|| format!("it waits for fact {number}, which no member has")),
+        Some(peer) => Some(format!("it has not fetched fact {number} from node {}", peer.node + 1)),
+        None => (replica.missing > 0).then(|| format!("it waits for fact {number}, which no member has")),
     }
 }
 
@@ -161,18 +150,10 @@ mod tests {
     #[test]
     fn only_facts_that_no_member_has_applied_may_be_lost() {
         assert_eq!(found(vec![replica(3)], vec![replica(2), replica(2)]), 0);
-        assert_eq!(
-            found(Vec::new(), vec![replica(2), replica(3)]),
-            1,
-            "not fetched"
-        );
+        assert_eq!(found(Vec::new(), vec![replica(2), replica(3)]), 1, "not fetched");
         let (mut forgetful, mut waiting) = (replica(2), replica(2));
         (forgetful.applied, waiting.missing) = (replica(1).applied, 1);
-        assert_eq!(
-            found(vec![forgetful.clone()], vec![replica(1)]),
-            1,
-            "fetched later"
-        );
+        assert_eq!(found(vec![forgetful.clone()], vec![replica(1)]), 1, "fetched later");
         assert_eq!(found(Vec::new(), vec![forgetful]), 1, "lost everywhere");
         assert_eq!(found(Vec::new(), vec![waiting]), 1, "never given up");
     }

@@ -14,9 +14,7 @@ use ledger::outcome::LegSeats;
 use ledger::seat_list::SeatList;
 use ledger::seats::SeatStatus;
 use ledger::step::Step;
-use ledger::{
-    Command, EventId, HoldGeneration, LegKey, OrderId, SeatNo, SectionKey, SectionNo, ShardId,
-};
+use ledger::{Command, EventId, HoldGeneration, LegKey, OrderId, SeatNo, SectionKey, SectionNo, ShardId};
 
 use super::RunRecord;
 use super::run_record::{AppliedCommand, Entry};
@@ -75,8 +73,7 @@ impl Account {
             };
             self.blocked.retain(|(section, _)| *section != key);
             if let Layout::Seated(grid) = &section.layout {
-                self.blocked
-                    .extend(grid.blocked.iter().map(|seat| (key, *seat)));
+                self.blocked.extend(grid.blocked.iter().map(|seat| (key, *seat)));
             }
         }
     }
@@ -89,10 +86,7 @@ impl Account {
             });
             let held = self.legs.get(&(entry.shard, *leg)).map(|(.., held)| *held);
             if pinned && held != Some(*named) {
-                self.note(
-                    entry,
-                    format!("a pin of {named:?} moved {leg:?}, which is {held:?}"),
-                );
+                self.note(entry, format!("a pin of {named:?} moved {leg:?}, which is {held:?}"));
             }
         }
     }
@@ -115,14 +109,10 @@ impl Account {
             Change::SeatsPinned(moved) => self.moved(entry, moved, &[Held], Some(Pinned)),
             Change::SeatsUnpinned(moved) => self.moved(entry, moved, &[Pinned], Some(Held)),
             Change::SeatsSold(moved) => self.moved(entry, moved, &[Pinned], Some(Sold)),
-            Change::SeatsFreed(moved) if self.has_more(entry, moved) => {
-                self.part(entry, moved, Held)
-            }
+            Change::SeatsFreed(moved) if self.has_more(entry, moved) => self.part(entry, moved, Held),
             Change::SeatsFreed(moved) => self.moved(entry, moved, &[Held, Pinned], None),
             Change::SaleRevoked(moved) => self.moved(entry, moved, &[Sold], None),
-            Change::SeatReturned { seat, .. } | Change::TicketOnSale { seat, .. } => {
-                self.part(entry, seat, Sold)
-            }
+            Change::SeatReturned { seat, .. } | Change::TicketOnSale { seat, .. } => self.part(entry, seat, Sold),
             Change::TicketOffSale { seat, .. } => self.back(entry, seat),
             _ => {}
         }
@@ -149,10 +139,8 @@ impl Account {
             }
         }
         // The box office gives people seats that are held back.
-        let is_moved = matches!(
-            applied.command,
-            Command::MoveTickets(_) | Command::ExchangeTickets(_)
-        ) || is_promised
+        let is_moved = matches!(applied.command, Command::MoveTickets(_) | Command::ExchangeTickets(_))
+            || is_promised
             || matches!(message, Some(Message::Prepare { step, .. }) if matches!(**step, Step::Sell { .. }));
         for seat in seats(moved) {
             if !is_moved && self.blocked.contains(&(moved.section, seat)) {
@@ -161,10 +149,7 @@ impl Account {
             if let Some(owner) = self.seats.insert((moved.section, seat), moved.leg) {
                 self.note(
                     entry,
-                    format!(
-                        "{seat:?} is held for {:?} and belonged to {owner:?}",
-                        moved.leg
-                    ),
+                    format!("{seat:?} is held for {:?} and belonged to {owner:?}", moved.leg),
                 );
             }
         }
@@ -172,26 +157,17 @@ impl Account {
         if self.released.contains(&key) && !self.opened_again.contains(&moved.leg.order) {
             self.note(entry, format!("{:?} is held, and was released", moved.leg));
         }
-        let before = self
-            .legs
-            .insert(key, (SeatStatus::Held, moved.seats, generation));
+        let before = self.legs.insert(key, (SeatStatus::Held, moved.seats, generation));
         if let Some(before) = before {
             self.note(entry, format!("{:?} is held twice: {before:?}", moved.leg));
         }
     }
 
-    fn moved(
-        &mut self,
-        entry: &Entry,
-        moved: &SeatChange,
-        from: &[SeatStatus],
-        to: Option<SeatStatus>,
-    ) {
+    fn moved(&mut self, entry: &Entry, moved: &SeatChange, from: &[SeatStatus], to: Option<SeatStatus>) {
         let key = (entry.shard, moved.leg);
         let known = self.legs.get(&key).copied();
-        let fits = known.is_some_and(|(status, seats, _)| {
-            from.contains(&status) && sorted(&seats) == sorted(&moved.seats)
-        });
+        let fits =
+            known.is_some_and(|(status, seats, _)| from.contains(&status) && sorted(&seats) == sorted(&moved.seats));
         if !fits {
             self.note(entry, format!("{moved:?} becomes {to:?} and was {known:?}"));
         }
@@ -200,10 +176,7 @@ impl Account {
             if owner != Some(moved.leg) {
                 self.note(
                     entry,
-                    format!(
-                        "{seat:?} changes for {:?} and belongs to {owner:?}",
-                        moved.leg
-                    ),
+                    format!("{seat:?} changes for {:?} and belongs to {owner:?}", moved.leg),
                 );
             }
             if to.is_none() {
@@ -260,10 +233,9 @@ impl Account {
         }
         let key = (entry.shard, back.leg);
         let known = self.legs.get(&key).copied();
-        let (before, generation) = known
-            .map_or((None, HoldGeneration(0)), |(_, seats, generation)| {
-                (Some(seats), generation)
-            });
+        let (before, generation) = known.map_or((None, HoldGeneration(0)), |(_, seats, generation)| {
+            (Some(seats), generation)
+        });
         let all = match (before, back.seats) {
             (None, seats) => seats,
             (Some(LegSeats::Numbered(before)), LegSeats::Numbered(back)) => {
@@ -276,10 +248,8 @@ impl Account {
     }
 
     fn note(&mut self, entry: &Entry, found: String) {
-        self.wrong.push(format!(
-            "shard {} entry {}: {found}",
-            entry.shard, entry.index
-        ));
+        self.wrong
+            .push(format!("shard {} entry {}: {found}", entry.shard, entry.index));
     }
 }
 
@@ -306,9 +276,7 @@ mod tests {
     use crate::checker::example::{entry, order, seat, with};
 
     fn holding(mut entry: Entry, leg: LegKey, generation: u64) -> Entry {
-        entry.commands[0]
-            .holds
-            .push((leg, HoldGeneration(generation)));
+        entry.commands[0].holds.push((leg, HoldGeneration(generation)));
         entry
     }
 

@@ -50,10 +50,7 @@ type Line<'a> = BTreeMap<&'a str, Waiter<'a>>;
 
 impl Waiter<'_> {
     fn was_offered(&self, order: OrderId) -> bool {
-        let mut offers = self
-            .entries
-            .iter()
-            .filter_map(|(_, entry)| entry["order_id"].as_str());
+        let mut offers = self.entries.iter().filter_map(|(_, entry)| entry["order_id"].as_str());
         offers.any(|offer| parse_order(offer) == Some(order))
     }
 
@@ -66,8 +63,7 @@ impl Waiter<'_> {
     }
 
     fn is_listed_after(&self, at: Duration) -> bool {
-        self.left_at.is_none_or(|left_at| left_at > at)
-            && self.entries.iter().any(|(op, _)| op.invoked > at)
+        self.left_at.is_none_or(|left_at| left_at > at) && self.entries.iter().any(|(op, _)| op.invoked > at)
     }
 }
 
@@ -82,8 +78,7 @@ fn lines(record: &RunRecord) -> BTreeMap<EventId, Line<'_>> {
                 "DELETE" => waiter.left_at = waiter.left_at.or(Some(op.invoked)),
                 _ => {}
             }
-        } else if let ("/api/v1/standby", Reply::Answered(200, own)) = (op.path.as_str(), &op.reply)
-        {
+        } else if let ("/api/v1/standby", Reply::Answered(200, own)) = (op.path.as_str(), &op.reply) {
             for entry in own["entries"].as_array().into_iter().flatten() {
                 if let Some(event) = entry["event_id"].as_str().and_then(parse_event) {
                     let waiter = lines.entry(event).or_default().entry(&op.who).or_default();
@@ -99,11 +94,7 @@ fn lines(record: &RunRecord) -> BTreeMap<EventId, Line<'_>> {
 fn rules_in(command: &Command) -> Option<(EventId, u64, &EventRules)> {
     match command {
         Command::InstallEvent(plan) => Some((plan.event, plan.version, &plan.rules)),
-        Command::SetRules {
-            event,
-            version,
-            rules,
-        } => Some((*event, *version, &**rules)),
+        Command::SetRules { event, version, rules } => Some((*event, *version, &**rules)),
         _ => None,
     }
 }
@@ -115,32 +106,20 @@ fn never_reserved(record: &RunRecord, event: EventId, line: &Line<'_>) -> Option
         return None;
     }
     line.iter().find_map(|(name, waiter)| {
-        let waiting = waiter
-            .entries
-            .iter()
-            .filter(|(_, entry)| entry["status"] == "waiting");
+        let waiting = waiter.entries.iter().filter(|(_, entry)| entry["status"] == "waiting");
         let waiting: Vec<&Op> = waiting.map(|(op, _)| *op).collect();
         let (from, to) = (waiting.first()?.returned, waiting.last()?.invoked);
         let is_long = waiting.len() >= LONG_WAIT.0 && to >= from + LONG_WAIT.1;
         // A reservation can be withdrawn before it reaches the shard only while seats are available.
-        (is_long && is_sold_out(record, event, from, to)).then(|| {
-            format!("{name} waited from {from:?} to {to:?}, and no section was ever reserved")
-        })
+        (is_long && is_sold_out(record, event, from, to))
+            .then(|| format!("{name} waited from {from:?} to {to:?}, and no section was ever reserved"))
     })
 }
 
 fn is_sold_out(record: &RunRecord, event: EventId, from: Duration, to: Duration) -> bool {
     let mut available = BTreeMap::new();
-    for entry in record
-        .by_time()
-        .into_iter()
-        .take_while(|entry| entry.applied_at <= to)
-    {
-        for section in entry
-            .sections
-            .iter()
-            .filter(|section| section.key.event == event)
-        {
+    for entry in record.by_time().into_iter().take_while(|entry| entry.applied_at <= to) {
+        for section in entry.sections.iter().filter(|section| section.key.event == event) {
             let has_seats = section.counts.available > 0 || section.on_sale > 0;
             let had_seats = available.entry(section.key.section).or_insert(false);
             *had_seats = has_seats || (*had_seats && entry.applied_at > from);
@@ -154,11 +133,7 @@ fn seats_taken_by_others(record: &RunRecord) -> Vec<String> {
     let mut reserved: BTreeMap<(ShardId, EventId), (u64, &[SectionNo])> = BTreeMap::new();
     let mut wrong = Vec::new();
     for entry in record.by_time() {
-        for applied in entry
-            .commands
-            .iter()
-            .filter(|applied| applied.outcome.is_ok())
-        {
+        for applied in entry.commands.iter().filter(|applied| applied.outcome.is_ok()) {
             if let Some((event, version, rules)) = rules_in(&applied.command) {
                 let known = reserved.entry((entry.shard, event)).or_default();
                 if version >= known.0 {
@@ -176,16 +151,12 @@ fn seats_taken_by_others(record: &RunRecord) -> Vec<String> {
             let mut changes = applied.changes.iter();
             let is_new = changes.any(|change| matches!(change, Change::OrderOpened { .. }));
             let seats = applied.changes.iter().filter_map(Change::seat_change);
-            let taken: Vec<_> = seats
-                .filter(|seats| seats.leg.order == open.order)
-                .collect();
+            let taken: Vec<_> = seats.filter(|seats| seats.leg.order == open.order).collect();
             // An order for resale tickets changes no seat until it is paid.
             let is_reserved = if taken.is_empty() {
                 !sections.is_empty()
             } else {
-                taken
-                    .iter()
-                    .any(|seats| sections.contains(&seats.section.section))
+                taken.iter().any(|seats| sections.contains(&seats.section.section))
             };
             if is_new && is_reserved {
                 wrong.push(format!(
@@ -200,9 +171,7 @@ fn seats_taken_by_others(record: &RunRecord) -> Vec<String> {
 
 fn overtaken(record: &RunRecord, event: EventId, line: &Line<'_>) -> Vec<String> {
     let offer_in = |command: &Command| match command {
-        Command::OpenOrder(open) if open.event == event && open.office.is_some() => {
-            Some(open.order)
-        }
+        Command::OpenOrder(open) if open.event == event && open.office.is_some() => Some(open.order),
         _ => None,
     };
     // An old and a new leader can offer one seat to two buyers. The ledger refuses the second order, whichever buyer is ahead.
@@ -217,8 +186,7 @@ fn overtaken(record: &RunRecord, event: EventId, line: &Line<'_>) -> Vec<String>
                 continue;
             };
             // An offer that no client has seen can have been any buyer's turn.
-            let Some((name, waiter)) = line.iter().find(|(_, waiter)| waiter.was_offered(order))
-            else {
+            let Some((name, waiter)) = line.iter().find(|(_, waiter)| waiter.was_offered(order)) else {
                 return wrong;
             };
             let Some(join) = waiter.joins.first().filter(|_| served.insert(*name)) else {
@@ -226,9 +194,7 @@ fn overtaken(record: &RunRecord, event: EventId, line: &Line<'_>) -> Vec<String>
             };
             for (other, earlier) in line.iter().filter(|(other, _)| !served.contains(*other)) {
                 let is_ahead = |own: &Op| own.returned < join.invoked && own.body == join.body;
-                if earlier.only_join().is_some_and(is_ahead)
-                    && earlier.is_listed_after(entry.applied_at)
-                {
+                if earlier.only_join().is_some_and(is_ahead) && earlier.is_listed_after(entry.applied_at) {
                     wrong.push(format!(
                         "{name} was offered {order} while {other}, who joined earlier, waited"
                     ));
@@ -268,10 +234,7 @@ mod tests {
     /// Order 2 gets a seat of section 0 at 50 ms.
     fn opened(is_offer: bool) -> Entry {
         let of = order(1, 2);
-        let changes = vec![
-            Change::OrderOpened { order: of },
-            Change::SeatsHeld(seat(of, 0)),
-        ];
+        let changes = vec![Change::OrderOpened { order: of }, Change::SeatsHeld(seat(of, 0))];
         let mut opened = entry(1, 2, 50, changes);
         let until = Timestamp(90);
         opened.commands[0].command = Command::OpenOrder(Box::new(OpenOrder {
@@ -294,37 +257,24 @@ mod tests {
     }
 
     fn shown(who: &str, at: u64, offer: Option<String>) -> Op {
-        let status = if offer.is_some() {
-            "offered"
-        } else {
-            "waiting"
-        };
+        let status = if offer.is_some() { "offered" } else { "waiting" };
         let own = json!({"entries": [{"event_id": EVENT, "status": status, "order_id": offer}]});
         op(who, at, at + 1, "GET", "/api/v1/standby", Some((200, own)))
     }
 
     fn violations(entries: Vec<Entry>, ops: Vec<Op>) -> usize {
-        check(&RunRecord {
-            ops,
-            ..with(entries)
-        })
-        .len()
+        check(&RunRecord { ops, ..with(entries) }).len()
     }
 
     #[test]
     fn only_an_offer_gets_a_seat_of_a_reserved_section() {
-        let run =
-            |section, is_offer| violations(vec![reserving(section), opened(is_offer)], Vec::new());
+        let run = |section, is_offer| violations(vec![reserving(section), opened(is_offer)], Vec::new());
         assert_eq!([run(0, true), run(0, false), run(3, false)], [0, 1, 0]);
     }
 
     #[test]
     fn a_long_wait_needs_a_reserved_section() {
-        let waits = |seconds: u64| {
-            (0..seconds)
-                .map(|second| shown("ann", 1_000 * second, None))
-                .collect()
-        };
+        let waits = |seconds: u64| (0..seconds).map(|second| shown("ann", 1_000 * second, None)).collect();
         let tick = || entry(1, 1, 10, Vec::new());
         assert_eq!(violations(vec![tick()], waits(20)), 1);
         assert_eq!(violations(vec![tick()], waits(3)), 0);

@@ -48,8 +48,7 @@ struct Clock {
 
 impl Clock {
     fn observe(&mut self, at: Timestamp, applied_at: Duration) {
-        if self.applied > Duration::ZERO && millis(applied_at, self.applied) > CLOCK_INTERVAL_MS_MAX
-        {
+        if self.applied > Duration::ZERO && millis(applied_at, self.applied) > CLOCK_INTERVAL_MS_MAX {
             self.stalls.push((self.applied, applied_at));
         }
         self.applied = self.applied.max(applied_at);
@@ -155,13 +154,8 @@ fn deadlines(record: &RunRecord) -> BTreeMap<OrderId, Timestamp> {
         .successes
         .iter()
         .filter(|success| success.kind == SuccessKind::Held && success.held_until_ms > 0);
-    held.filter_map(|success| {
-        Some((
-            parse_order(&success.order)?,
-            Timestamp(success.held_until_ms),
-        ))
-    })
-    .collect()
+    held.filter_map(|success| Some((parse_order(&success.order)?, Timestamp(success.held_until_ms))))
+        .collect()
 }
 
 /// Follows every order's hold at its home shard.
@@ -218,14 +212,7 @@ fn follow(
                         };
                         wrong.extend(ended(entry, clock, &hold, &freed_legs));
                         let (at, applied_at, why) = (entry.at, entry.applied_at, *why);
-                        ends.insert(
-                            order.order,
-                            End {
-                                at,
-                                applied_at,
-                                why,
-                            },
-                        );
+                        ends.insert(order.order, End { at, applied_at, why });
                     }
                     _ => {}
                 }
@@ -236,11 +223,7 @@ fn follow(
 }
 
 /// A hold whose payment starts, and whether it had expired. An expired hold can never be paid.
-fn starts_to_pay(
-    entry: &Entry,
-    applied: &AppliedCommand,
-    live: &BTreeMap<OrderId, Hold>,
-) -> Option<(OrderId, bool)> {
+fn starts_to_pay(entry: &Entry, applied: &AppliedCommand, live: &BTreeMap<OrderId, Hold>) -> Option<(OrderId, bool)> {
     let Command::StartPayment { order, .. } = &applied.command else {
         return None;
     };
@@ -276,9 +259,7 @@ fn ended(entry: &Entry, clock: &Clock, hold: &EndedHold, freed: &FreedLegs) -> O
     }
     if entry.at < deadline {
         let early = deadline.since_ms(entry.at);
-        return Some(format!(
-            "{order} ended as {why:?} {early} ms before its time"
-        ));
+        return Some(format!("{order} ended as {why:?} {early} ms before its time"));
     }
     let late = entry.at.since_ms(deadline);
     let gap_ms = clock.gap_ms(deadline, entry.at);
@@ -300,8 +281,7 @@ fn legs(
         .entries
         .iter()
         .flat_map(|entry| entry.commands.iter().map(move |it| (entry, it)));
-    let changes =
-        commands.flat_map(|(entry, it)| it.changes.iter().map(move |change| (entry, it, change)));
+    let changes = commands.flat_map(|(entry, it)| it.changes.iter().map(move |change| (entry, it, change)));
     let mut prepared = BTreeSet::new();
     for (entry, applied, change) in changes {
         let (Change::SeatsFreed(moved) | Change::SeatsHeld(moved)) = change else {
@@ -309,12 +289,8 @@ fn legs(
         };
         let is_own_step = match &applied.command {
             Command::Deliver { from, messages, .. } => match messages[..] {
-                [Message::Prepare { transaction, .. }] => {
-                    prepared.insert((*from, transaction, moved.leg))
-                }
-                [Message::Finish { transaction, .. }] => {
-                    prepared.contains(&(*from, transaction, moved.leg))
-                }
+                [Message::Prepare { transaction, .. }] => prepared.insert((*from, transaction, moved.leg)),
+                [Message::Finish { transaction, .. }] => prepared.contains(&(*from, transaction, moved.leg)),
                 _ => false,
             },
             _ => false,
@@ -333,9 +309,7 @@ fn legs(
         let Some(until) = until.filter(|until| entry.at < *until) else {
             continue;
         };
-        let over = ends
-            .get(&order)
-            .is_some_and(|end| end.applied_at <= entry.applied_at);
+        let over = ends.get(&order).is_some_and(|end| end.applied_at <= entry.applied_at);
         if !over {
             let end = ends.get(&order).map(|end| end.at);
             wrong.push(format!(
@@ -395,11 +369,7 @@ mod tests {
         let run = |ms, why| {
             let mut entries = vec![held(1, 1_000, 9_000)];
             let stamps = (1_200..ms).step_by(200);
-            entries.extend(
-                (2..)
-                    .zip(stamps)
-                    .map(|(index, at)| entry(1, index, at, Vec::new())),
-            );
+            entries.extend((2..).zip(stamps).map(|(index, at)| entry(1, index, at, Vec::new())));
             entries.push(ends(entries.len() as u64 + 1, ms, why));
             let mut record = with(entries);
             record.successes.push(reported(9_000));
@@ -419,19 +389,11 @@ mod tests {
         let run = |stalls_from: u64| {
             let stamps = (1_200..10_600).step_by(200);
             let mut entries = vec![held(1, 1_000, 9_000)];
-            entries.extend(
-                (2..)
-                    .zip(stamps)
-                    .map(|(index, at)| entry(1, index, at, Vec::new())),
-            );
+            entries.extend((2..).zip(stamps).map(|(index, at)| entry(1, index, at, Vec::new())));
             entries.push(ends(entries.len() as u64 + 1, 10_600, CloseReason::Expired));
             for entry in &mut entries {
                 let stamped = entry.at.0;
-                let applied = if stamped < stalls_from {
-                    stamped
-                } else {
-                    10_601
-                };
+                let applied = if stamped < stalls_from { stamped } else { 10_601 };
                 entry.applied_at = Duration::from_millis(applied);
             }
             let mut record = with(entries);
@@ -448,19 +410,9 @@ mod tests {
     fn an_order_is_refused_early_only_after_the_shard_of_a_leg_has_ended_it() {
         let leg_ends_at = 9_000 + LEG_EXPIRY_MARGIN_MS;
         let run = |freed_at, why| {
-            let mut freed = entry(
-                2,
-                1,
-                freed_at,
-                vec![Change::SeatsFreed(seat(order(1, 1), 3))],
-            );
+            let mut freed = entry(2, 1, freed_at, vec![Change::SeatsFreed(seat(order(1, 1), 3))]);
             freed.applied_at = Duration::from_millis(3_000);
-            check(&with(vec![
-                held(1, 1_000, 9_000),
-                ends(2, 4_000, why),
-                freed,
-            ]))
-            .len()
+            check(&with(vec![held(1, 1_000, 9_000), ends(2, 4_000, why), freed])).len()
         };
         assert_eq!(run(leg_ends_at, CloseReason::Refused), 0);
         assert_eq!(run(leg_ends_at - 1, CloseReason::Refused), 1);
@@ -481,11 +433,7 @@ mod tests {
             pays.commands[0].outcome = Ok(Acceptance::Payment {
                 phase: ledger::outcome::OrderPhase::Paying,
             });
-            let entries = vec![
-                held(1, 1_000, 9_000),
-                pays,
-                ends(3, 9_500, CloseReason::Declined),
-            ];
+            let entries = vec![held(1, 1_000, 9_000), pays, ends(3, 9_500, CloseReason::Declined)];
             check(&with(entries)).len()
         };
         assert_eq!(run(8_999), 0);
@@ -536,10 +484,7 @@ mod tests {
             ]),
             0
         );
-        assert_eq!(
-            run(vec![ends(2, 9_100, CloseReason::Expired), freed(5_000)]),
-            1
-        );
+        assert_eq!(run(vec![ends(2, 9_100, CloseReason::Expired), freed(5_000)]), 1);
         let by_its_own_clock = vec![ends(2, 9_100, CloseReason::Expired), freed(9_050)];
         assert_eq!(run(by_its_own_clock), 1);
     }

@@ -148,18 +148,13 @@ impl Evidence {
         for (key, attempt) in ledger.attempts_after(None, usize::MAX) {
             let payer = attempt.rare.refund().and_then(|refund| refund.paid_by);
             let is_paid_by_bank = matches!(payer, Some(Account::Chargebacks | Account::Sales));
-            if attempt.state == AttemptState::Owed
-                && attempt.is_online()
-                && attempt.amount.is_positive()
-            {
+            if attempt.state == AttemptState::Owed && attempt.is_online() && attempt.amount.is_positive() {
                 self.with_online_debts.insert(key.order);
             }
             let sums = match (attempt.state, attempt.is_online()) {
                 (AttemptState::Captured, false) => &mut self.taken_at_office,
                 (AttemptState::Kept, true) => &mut self.fees,
-                (AttemptState::ReturnedOtherwise | AttemptState::Owed, true)
-                    if !is_paid_by_bank =>
-                {
+                (AttemptState::ReturnedOtherwise | AttemptState::Owed, true) if !is_paid_by_bank => {
                     &mut self.returned_otherwise
                 }
                 _ => continue,
@@ -189,16 +184,10 @@ impl Evidence {
 
     /// Adds the present places of a shard's areas to the capacity. They depend on each other, which `areas_are_kept` checks.
     pub fn add_areas(&mut self, ledger: &Ledger, is_counted: impl Fn(EventId) -> bool) {
-        for plan in ledger
-            .events()
-            .map(|it| &it.plan)
-            .filter(|it| is_counted(it.event))
-        {
+        for plan in ledger.events().map(|it| &it.plan).filter(|it| is_counted(it.event)) {
             let sections = ledger.seats().sections(plan.event);
             let areas = sections.filter(|it| plan.area(it.key().section).is_some());
-            self.capacity += areas
-                .map(|it| u64::from(it.counts().capacity()))
-                .sum::<u64>();
+            self.capacity += areas.map(|it| u64::from(it.counts().capacity())).sum::<u64>();
         }
     }
 
@@ -206,9 +195,7 @@ impl Evidence {
     pub fn add_cancelled_events(&mut self, ledger: &Ledger) {
         let open = ledger.orders().into_iter().map(|it| (it.id, it.event));
         let closed = ledger.closed_orders().map(|it| (it.id, it.event));
-        let cancelled = open
-            .chain(closed)
-            .filter(|(_, event)| is_cancelled(ledger, *event));
+        let cancelled = open.chain(closed).filter(|(_, event)| is_cancelled(ledger, *event));
         let cancelled = cancelled.map(|(order, _)| catalogue::text::id(order.0));
         self.of_cancelled_events.extend(cancelled);
     }
@@ -239,10 +226,7 @@ impl Evidence {
         };
         let asked = self.successes.iter().filter(asked);
         let undone = self.payments.iter().filter(|it| it.may_void_tickets());
-        let carried = self
-            .carried_losses
-            .iter()
-            .filter(|(_, loss)| loss.voids_tickets);
+        let carried = self.carried_losses.iter().filter(|(_, loss)| loss.voids_tickets);
         asked
             .map(|success| success.order.as_str())
             .chain(carried.map(|(order, _)| order.as_str()))
@@ -296,19 +280,14 @@ const CHECKS: [(&str, Check); 15] = [
     ("a_message_keeps_its_number", |evidence| {
         evidence.changed_messages.clone()
     }),
-    (
-        "operators_are_in_audit_log",
-        operators_are_in_audit_log::check,
-    ),
+    ("operators_are_in_audit_log", operators_are_in_audit_log::check),
     ("ledger_invariants", |evidence| evidence.broken.clone()),
 ];
 
 /// Properties of the whole run.
 const RUN_CHECKS: [(&str, RunCheck); 44] = [
     ("raft_safety", raft_safety::check),
-    ("replicas_agree", |record| {
-        record.replica_differences.clone()
-    }),
+    ("replicas_agree", |record| record.replica_differences.clone()),
     ("no_false_alarm", no_false_alarm::check),
     ("snapshot_equals_replay", snapshot_equals_replay::check),
     ("outcomes_match_replay", outcomes_match_replay::check),
@@ -345,10 +324,7 @@ const RUN_CHECKS: [(&str, RunCheck); 44] = [
     ("postings_balance", postings_balance::check),
     ("books_never_change", books_never_change::check),
     ("payouts_need_a_clerk", payouts_need_a_clerk::check),
-    (
-        "payments_keep_their_account",
-        payments_keep_their_account::check,
-    ),
+    ("payments_keep_their_account", payments_keep_their_account::check),
     ("transfers_are_kept", transfers_are_kept::check),
     ("archive_loses_nothing", archive_loses_nothing::check),
     ("feeds_agree", feeds_agree::check),

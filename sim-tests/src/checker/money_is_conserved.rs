@@ -27,12 +27,8 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
             ProviderState::Captured => {
                 charged.extend(parse_order(&payment.order).map(|order| (order, payment)));
             }
-            ProviderState::Authorized
-            | ProviderState::AwaitingBuyer
-            | ProviderState::Processing => {
-                wrong.push(format!(
-                    "{payment:?}: money is still reserved without an order"
-                ));
+            ProviderState::Authorized | ProviderState::AwaitingBuyer | ProviderState::Processing => {
+                wrong.push(format!("{payment:?}: money is still reserved without an order"));
             }
             ProviderState::Cancelled | ProviderState::Refunded | ProviderState::Declined => {}
         }
@@ -68,10 +64,7 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
             ));
         }
     }
-    for (order, payment) in charged
-        .iter()
-        .filter(|(order, _)| !paid.contains_key(order))
-    {
+    for (order, payment) in charged.iter().filter(|(order, _)| !paid.contains_key(order)) {
         // The bank can have taken money that was kept or returned in another way.
         let due = payment.balance()..=payment.amount + paid_twice(evidence, *order);
         if !due.contains(&otherwise(order)) {

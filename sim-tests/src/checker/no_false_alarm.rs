@@ -7,10 +7,7 @@ use super::RunRecord;
 
 pub(super) fn check(record: &RunRecord) -> Vec<String> {
     let describe = |(node, group, index): &(usize, u32, u64)| {
-        format!(
-            "group {group}: node {} was quarantined at entry {index}",
-            node + 1
-        )
+        format!("group {group}: node {} was quarantined at entry {index}", node + 1)
     };
     record.quarantines.iter().map(describe).collect()
 }
@@ -26,9 +23,6 @@ mod tests {
             quarantines: vec![(0, 2, 40)],
             ..RunRecord::default()
         };
-        assert_eq!(
-            check(&record),
-            ["group 2: node 1 was quarantined at entry 40"]
-        );
+        assert_eq!(check(&record), ["group 2: node 1 was quarantined at entry 40"]);
     }
 }

@@ -54,9 +54,7 @@ pub fn judge(leftover: &Leftover, home: &Ledger) -> Option<String> {
     (!allowed).then(|| {
         let state = order.map(|order| order.state());
         let Leftover { order, state: leg } = leftover;
-        format!(
-            "{order}: a leg is {leg:?} 15 s after the last fault; at its home shard it is {state:?}"
-        )
+        format!("{order}: a leg is {leg:?} 15 s after the last fault; at its home shard it is {state:?}")
     })
 }
 
@@ -72,10 +70,7 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
             section.section, section.held, section.pinned
         ));
     }
-    let open = evidence
-        .final_states
-        .iter()
-        .filter(|(_, fate)| !fate.is_final());
+    let open = evidence.final_states.iter().filter(|(_, fate)| !fate.is_final());
     wrong.extend(open.map(|(order, fate)| format!("{order} is still {fate}")));
     wrong
 }

@@ -56,16 +56,8 @@ mod tests {
         assert_eq!(judged(vec![good.clone(), good.clone()]), 0);
         assert_eq!(judged(vec![good.clone(), Vec::new()]), 1);
         assert_eq!(judged(vec![vec![line(1, 1, "r0")]]), 1, "forgotten");
-        assert_eq!(
-            judged(vec![vec![line(1, 1, "r1"), line(2, 1, "r1")]]),
-            1,
-            "twice"
-        );
-        assert_eq!(
-            judged(vec![vec![line(1, 1, "r1"), line(3, 1, "r2")]]),
-            1,
-            "a gap"
-        );
+        assert_eq!(judged(vec![vec![line(1, 1, "r1"), line(2, 1, "r1")]]), 1, "twice");
+        assert_eq!(judged(vec![vec![line(1, 1, "r1"), line(3, 1, "r2")]]), 1, "a gap");
         assert_eq!(
             judged(vec![vec![line(1, 2, "r1"), line(2, 1, "r2")]]),
             1,

@@ -26,9 +26,9 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
     let mut wrong = Vec::new();
     for (entry, order, change) in record.order_changes() {
         // A clock that jumps ahead can make an hour of a second.
-        let known = stages.get(&order).filter(|(stage, since)| {
-            *stage != Stage::Over || entry.clock < since.plus_ms(CLOSED_ORDER_RETENTION_MS)
-        });
+        let known = stages
+            .get(&order)
+            .filter(|(stage, since)| *stage != Stage::Over || entry.clock < since.plus_ms(CLOSED_ORDER_RETENTION_MS));
         let before = known.map(|(stage, _)| *stage);
         let refused = |why: &CloseReason| *why == CloseReason::CaptureRefused;
         let (fits, next) = match change {
@@ -36,9 +36,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             Change::OrderCommitted { .. } => (before == Some(Stage::Open), Stage::Committed),
             Change::OrderPaid { .. } => (before == Some(Stage::Committed), Stage::Paid),
             Change::RefundStarted { .. } => (before == Some(Stage::Paid), Stage::Refunding),
-            Change::TicketsRefunded { .. } | Change::TicketsMoved { .. } => {
-                (before == Some(Stage::Paid), Stage::Paid)
-            }
+            Change::TicketsRefunded { .. } | Change::TicketsMoved { .. } => (before == Some(Stage::Paid), Stage::Paid),
             Change::OrderRefunded { .. } => (before == Some(Stage::Refunding), Stage::Refunded),
             Change::OrderClosed { why, .. } => {
                 let fits = match before {
@@ -89,16 +87,10 @@ mod tests {
             check(&with(vec![entry(1, 1, 10, changes)])).len()
         };
         assert_eq!(run(&[opened, committed, paid, failed, refund]), 0);
-        assert_eq!(
-            run(&[opened, committed, &closed(CloseReason::CaptureRefused)]),
-            0
-        );
+        assert_eq!(run(&[opened, committed, &closed(CloseReason::CaptureRefused)]), 0);
         assert_eq!(run(&[opened, expired]), 0);
         assert_eq!(run(&[opened, committed, committed]), 1);
-        assert_eq!(
-            run(&[opened, committed, paid, &closed(CloseReason::Cancelled)]),
-            1
-        );
+        assert_eq!(run(&[opened, committed, paid, &closed(CloseReason::Cancelled)]), 1);
         assert_eq!(run(&[opened, expired, committed]), 1);
         assert_eq!(run(&[opened, refund]), 1);
     }

@@ -47,15 +47,9 @@ pub(super) fn facts_between<'a>(
                 Fact::Change(change) => Some(change.event()),
                 Fact::Audit(audit) => audit.event.as_ref().map(|fact| fact.event),
             };
-            let is_wanted = |kind: &&str| {
-                (types.is_empty() || types.contains(kind))
-                    && event.is_none_or(|event| event == about)
-            };
-            found.extend(
-                fact_type(line)
-                    .filter(is_wanted)
-                    .map(|kind| (*group, line, kind)),
-            );
+            let is_wanted =
+                |kind: &&str| (types.is_empty() || types.contains(kind)) && event.is_none_or(|event| event == about);
+            found.extend(fact_type(line).filter(is_wanted).map(|kind| (*group, line, kind)));
         }
     }
     found
@@ -71,9 +65,7 @@ fn difference(record: &RunRecord, query: &BTreeMap<&str, &str>, page: &Value) ->
         (from.next_of(*group)..=lines.len() as u64 + 1).contains(&to.next_of(*group))
     };
     if !record.facts.iter().all(fits) {
-        return Some(format!(
-            "the cursor {to} has moved back, or behind the end of the log"
-        ));
+        return Some(format!("the cursor {to} has moved back, or behind the end of the log"));
     }
     let types: Vec<&str> = query
         .get("types")

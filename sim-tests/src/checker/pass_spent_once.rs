@@ -72,10 +72,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             };
             let first = *used.entry((room.event, open.buyer)).or_insert(pass.index);
             if first != pass.index {
-                wrong.push(format!(
-                    "{}: pass {} after pass {first}",
-                    open.order, pass.index
-                ));
+                wrong.push(format!("{}: pass {} after pass {first}", open.order, pass.index));
             }
             let paused_ms = paused.get(&room.event).copied().unwrap_or(0);
             if let Some(why) = misused(room, &admissions, entry, open.buyer, pass, paused_ms) {
@@ -180,10 +177,7 @@ mod tests {
             cursor: 1,
         };
         let broken = |person| {
-            let mut record = with(vec![
-                entry(2, 1, 1_000, vec![admitted.clone()]),
-                open(1, 2_000, 1, 1),
-            ]);
+            let mut record = with(vec![entry(2, 1, 1_000, vec![admitted.clone()]), open(1, 2_000, 1, 1)]);
             let mut room = swapped(2, [BuyerId(person), BuyerId(99)]);
             room.moved.insert(1, BuyerId(person));
             record.rooms.push(room);

@@ -17,10 +17,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             let Command::OpenOrder(open) = &applied.command else {
                 continue;
             };
-            let person = (
-                tours.get(&open.event).map_or(open.event, |(tour, _)| *tour),
-                open.buyer,
-            );
+            let person = (tours.get(&open.event).map_or(open.event, |(tour, _)| *tour), open.buyer);
             if let Err(Rejection::UnpaidOrdersMax { until }) = applied.outcome {
                 let known = paused.entry(person).or_default();
                 *known = until.max(*known);

@@ -20,12 +20,7 @@ impl Shard<'_> {
     fn is_paused(&self, room: &EventRules) -> bool {
         let tour = |rules: &EventRules| rules.tour.as_ref().map(|it| it.id);
         let is_night = |it: &&&EventRules| tour(it) == tour(room) && it.phase().is_none();
-        let has = |sale| {
-            self.rules
-                .values()
-                .filter(is_night)
-                .any(|it| it.sale == sale)
-        };
+        let has = |sale| self.rules.values().filter(is_night).any(|it| it.sale == sale);
         let has_paused_nights = has(Sale::Paused) && !has(Sale::Open) && !has(Sale::Scheduled);
         self.version >= version::PAUSES_STOP_TURNS
             && (room.sale == Sale::Paused || room.phase().is_some() && has_paused_nights)
@@ -58,12 +53,8 @@ pub(super) fn pauses(record: &RunRecord) -> Pauses {
                         shard.rules.extend(applied.rules());
                         has_changed = true;
                     }
-                    Change::QueueAdmitted { event, .. }
-                        if shard.paused_since.contains_key(event) =>
-                    {
-                        found
-                            .wrong
-                            .push(format!("{event:?} has admitted during a pause"));
+                    Change::QueueAdmitted { event, .. } if shard.paused_since.contains_key(event) => {
+                        found.wrong.push(format!("{event:?} has admitted during a pause"));
                     }
                     _ => {}
                 }
@@ -90,13 +81,7 @@ mod tests {
         let wrong = |sale| {
             let installed = tour_with(0, Vec::new());
             let (event, night) = installed.entries[0].commands[0].rules().expect("the night");
-            let (version, rules) = (
-                2,
-                Box::new(EventRules {
-                    sale,
-                    ..night.clone()
-                }),
-            );
+            let (version, rules) = (2, Box::new(EventRules { sale, ..night.clone() }));
             let admitted = Change::QueueAdmitted {
                 event: PHASE,
                 cursor: 1,
@@ -109,11 +94,7 @@ mod tests {
                     Vec::new(),
                 ),
                 caused(
-                    Command::SetRules {
-                        event,
-                        version,
-                        rules,
-                    },
+                    Command::SetRules { event, version, rules },
                     vec![Change::RulesChanged { event, version }],
                 ),
                 caused(Command::Tick, vec![admitted]),

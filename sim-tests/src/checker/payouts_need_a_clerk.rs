@@ -58,10 +58,8 @@ fn pays_the_buyer(posting: &Posting) -> bool {
 
 fn is_reversed_transfer(posting: &Posting, command: Option<&Command>) -> bool {
     let till = posting.credit.till();
-    matches!(
-        posting.kind,
-        PostingKind::Chargeback | PostingKind::FailedPayment
-    ) && till.is_some_and(|till| till.way == OfficeWay::Transfer)
+    matches!(posting.kind, PostingKind::Chargeback | PostingKind::FailedPayment)
+        && till.is_some_and(|till| till.way == OfficeWay::Transfer)
         && matches!(command, Some(Command::RecordDispute(_)))
 }
 
@@ -107,12 +105,7 @@ mod tests {
             paid_out.postings.push(payout);
             check(&with_books(vec![(None, owed), (command, paid_out)])).len()
         };
-        let refund = |pay_out| {
-            Some(office_refund(
-                RefundScope::Amount { amount: Money(10) },
-                pay_out,
-            ))
-        };
+        let refund = |pay_out| Some(office_refund(RefundScope::Amount { amount: Money(10) }, pay_out));
         assert_eq!(violations(refund(true), CLERK), 0);
         assert_eq!(violations(refund(false), CLERK), 1);
         assert_eq!(violations(refund(true), BuyerId(99)), 1);

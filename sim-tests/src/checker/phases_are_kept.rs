@@ -15,10 +15,7 @@ use ledger::command::{OpenOrder, QueuePass};
 use ledger::events::{ALL_PERCENT, EventRules, Phase, Sale};
 use ledger::outcome::LegSeats;
 use ledger::queue::JoinRefusal;
-use ledger::{
-    Acceptance, BuyerId, Command, EventId, OrderId, SeatNo, SectionKey, SectionNo, ShardId,
-    Timestamp,
-};
+use ledger::{Acceptance, BuyerId, Command, EventId, OrderId, SeatNo, SectionKey, SectionNo, ShardId, Timestamp};
 
 use super::RunRecord;
 use super::run_record::AppliedCommand;
@@ -70,10 +67,7 @@ impl Places {
             self.listed += listed * count;
             return;
         };
-        let sets = [
-            (&mut self.taken_seats, held + sold),
-            (&mut self.listed_seats, listed),
-        ];
+        let sets = [(&mut self.taken_seats, held + sold), (&mut self.listed_seats, listed)];
         for (set, added) in sets {
             match added {
                 1 => set.extend(seats.as_slice()),
@@ -119,12 +113,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
 
 impl<'a> Shard<'a> {
     fn install(&mut self, applied: &'a AppliedCommand) {
-        let is_news = |it: &Change| {
-            matches!(
-                it,
-                Change::EventInstalled { .. } | Change::RulesChanged { .. }
-            )
-        };
+        let is_news = |it: &Change| matches!(it, Change::EventInstalled { .. } | Change::RulesChanged { .. });
         if !applied.changes.iter().any(is_news) {
             return;
         }
@@ -168,9 +157,7 @@ impl<'a> Shard<'a> {
                 let rules = self.rules.get(event)?;
                 let winners = rules.ballot()?.winners;
                 let is_wrong = *cursor > winners.into() || now < rules.opens_at;
-                is_wrong.then(|| {
-                    format!("a ballot with {winners} winners admitted {cursor} at {now:?}")
-                })
+                is_wrong.then(|| format!("a ballot with {winners} winners admitted {cursor} at {now:?}"))
             }
             _ => None,
         }
@@ -183,30 +170,21 @@ impl<'a> Shard<'a> {
             let is_wrong = !is_exempt && now < self.rules.get(&open.event)?.phases_until();
             return is_wrong.then(|| format!("{order} was opened without the pass of a phase"));
         }
-        let runs = self
-            .phase(open.event, number)
-            .is_some_and(|(rules, phase)| {
-                rules.sale == Sale::Scheduled && (rules.opens_at..phase.ends_at).contains(&now)
-            });
+        let runs = self.phase(open.event, number).is_some_and(|(rules, phase)| {
+            rules.sale == Sale::Scheduled && (rules.opens_at..phase.ends_at).contains(&now)
+        });
         (!runs).then(|| format!("{order} was opened while its phase {number} did not run"))
     }
 
     /// The places of a section that a ceiling allows; `None` if it allows all.
     fn share(&self, key: SectionKey, percent: u8) -> Option<i64> {
-        let capacity = self
-            .capacities
-            .get(&key)
-            .filter(|_| percent < ALL_PERCENT)?;
+        let capacity = self.capacities.get(&key).filter(|_| percent < ALL_PERCENT)?;
         Some(i64::from(capacity * u32::from(percent) / 100))
     }
 
     /// A buyer may replace their seats in a section that is above the ceiling, and may hold listed tickets, so only an increase of
     /// the places in use counts.
-    fn count_seats(
-        &mut self,
-        applied: &AppliedCommand,
-        orders: &BTreeMap<OrderId, &OpenOrder>,
-    ) -> Vec<String> {
+    fn count_seats(&mut self, applied: &AppliedCommand, orders: &BTreeMap<OrderId, &OpenOrder>) -> Vec<String> {
         // The places in use before the command, and the highest ceiling among the new holds.
         let mut sections: BTreeMap<SectionKey, (i64, Option<u8>)> = BTreeMap::new();
         for change in &applied.changes {
@@ -224,8 +202,7 @@ impl<'a> Shard<'a> {
                 let replaced = open.and_then(|it| self.held.get(&(it.instead_of?, key)));
                 let open = open.filter(|_| replaced < Some(&held));
                 let phase = open.and_then(|it| self.phase(key.event, QueuePass::phase_of(it.pass)));
-                *ceiling =
-                    Some(phase.map_or(ALL_PERCENT, |(_, it)| it.ceiling_percent)).max(*ceiling);
+                *ceiling = Some(phase.map_or(ALL_PERCENT, |(_, it)| it.ceiling_percent)).max(*ceiling);
             }
         }
         let exceeded = sections.into_iter().filter_map(|(key, (before, ceiling))| {
@@ -251,17 +228,18 @@ impl<'a> Shard<'a> {
                 continue;
             };
             // Further legs come from moves, which clerks make regardless of shares.
-            let is_of_phase = orders.get(&moved.leg.order).is_some_and(|open| {
-                QueuePass::phase_of(open.pass) > 0 && usize::from(moved.leg.leg) < open.legs.len()
-            });
+            let is_of_phase = orders
+                .get(&moved.leg.order)
+                .is_some_and(|open| QueuePass::phase_of(open.pass) > 0 && usize::from(moved.leg.leg) < open.legs.len());
             let count = i64::from(moved.seats.count());
             *self.tickets.entry(moved.section).or_default() += match (change, is_of_phase) {
                 (Change::SeatsSold(_), true) => {
                     raised.insert(moved.section);
                     count
                 }
-                (Change::SaleRevoked(_) | Change::SeatReturned { .. }, true)
-                | (Change::TicketResold { .. }, _) => -count,
+                (Change::SaleRevoked(_) | Change::SeatReturned { .. }, true) | (Change::TicketResold { .. }, _) => {
+                    -count
+                }
                 _ => 0,
             };
         }
@@ -276,8 +254,7 @@ impl<'a> Shard<'a> {
             let opened = ceilings.filter(|(opens_at, _)| now >= *opens_at);
             let share = self.share(key, opened.map(|(_, percent)| *percent).max()?)?;
             let tickets = self.tickets[&key];
-            (tickets > share)
-                .then(|| format!("{tickets} tickets of {key:?} are valid in a share of {share}"))
+            (tickets > share).then(|| format!("{tickets} tickets of {key:?} are valid in a share of {share}"))
         });
         exceeded.collect()
     }
@@ -292,9 +269,8 @@ impl<'a> Shard<'a> {
             .iter()
             .zip(indexes)
             .filter(|(_, number)| **number != JoinRefusal::CodeUsed.to_number());
-        let twice = granted.filter(|((buyer, code), _)| {
-            self.joined.insert((*event, *buyer)) && !self.codes.insert((*event, *code))
-        });
+        let twice = granted
+            .filter(|((buyer, code), _)| self.joined.insert((*event, *buyer)) && !self.codes.insert((*event, *code)));
         twice
             .map(|((_, code), _)| format!("the code {code} admitted a second person"))
             .collect()
@@ -313,10 +289,7 @@ mod tests {
     #[test]
     fn a_night_sells_with_the_pass_of_a_running_phase_until_the_phases_are_over() {
         let opened = |ms, phase| violations(ms, vec![opening(order(1, 1), phase, 1)]);
-        assert_eq!(
-            [1_999, 2_000, 2_999, 3_000].map(|ms| opened(ms, 1)),
-            [1, 0, 0, 1]
-        );
+        assert_eq!([1_999, 2_000, 2_999, 3_000].map(|ms| opened(ms, 1)), [1, 0, 0, 1]);
         assert_eq!([2_999, 3_000].map(|ms| opened(ms, 0)), [1, 0]);
     }
 
@@ -372,20 +345,9 @@ mod tests {
                 },
             )
         };
-        let admitted = |(ms, cursor)| {
-            changed(
-                ms,
-                Change::QueueAdmitted {
-                    event: PHASE,
-                    cursor,
-                },
-            )
-        };
+        let admitted = |(ms, cursor)| changed(ms, Change::QueueAdmitted { event: PHASE, cursor });
         assert_eq!([999, 1_000].map(joined), [0, 1]);
-        assert_eq!(
-            [(2_000, 1), (2_000, 2), (1_999, 1)].map(admitted),
-            [0, 1, 1]
-        );
+        assert_eq!([(2_000, 1), (2_000, 2), (1_999, 1)].map(admitted), [0, 1, 1]);
     }
 
     #[test]

@@ -37,10 +37,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
                     pins.paying.remove(&order.order);
                 }
             }
-            applied
-                .changes
-                .iter()
-                .for_each(|change| pins.change(entry, change));
+            applied.changes.iter().for_each(|change| pins.change(entry, change));
         }
     }
     pins.wrong
@@ -59,9 +56,9 @@ impl Pins {
             }
             Change::SeatsFreed(moved) => self.lost(entry, moved),
             Change::PaymentStarted { order, .. } => self.starts(entry, order.order),
-            Change::OrderHeld { order, .. }
-            | Change::OrderPaid { order, .. }
-            | Change::OrderClosed { order, .. } => _ = self.paying.remove(&order.order),
+            Change::OrderHeld { order, .. } | Change::OrderPaid { order, .. } | Change::OrderClosed { order, .. } => {
+                _ = self.paying.remove(&order.order)
+            }
             _ => {}
         }
     }
@@ -86,8 +83,7 @@ impl Pins {
 
     fn note(&mut self, entry: &Entry, found: &str) {
         let (shard, index) = (entry.shard, entry.index);
-        self.wrong
-            .push(format!("shard {shard} entry {index}: {found}"));
+        self.wrong.push(format!("shard {shard} entry {index}: {found}"));
     }
 }
 
@@ -123,8 +119,7 @@ mod tests {
             source: ledger::SourceId::NONE,
         }));
         let changes = (2..).zip(changes);
-        let rest = changes
-            .map(|(index, (shard, change))| entry(shard, index, 10 * index, vec![change.clone()]));
+        let rest = changes.map(|(index, (shard, change))| entry(shard, index, 10 * index, vec![change.clone()]));
         check(&with(std::iter::once(opened).chain(rest).collect())).len()
     }
 

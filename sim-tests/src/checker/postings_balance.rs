@@ -54,10 +54,7 @@ impl OtherMovements {
             }
             Some(Command::RecordRefunds(report)) => {
                 for refund in &report.refunds {
-                    let amount = self
-                        .by_others
-                        .entry(refund.id.clone())
-                        .or_insert(refund.amount.0);
+                    let amount = self.by_others.entry(refund.id.clone()).or_insert(refund.amount.0);
                     match (refund.repetitions, refund.call) {
                         (0, Some(_)) => *amount = 0,
                         (0, None) => {}
@@ -127,12 +124,7 @@ mod tests {
         assert_eq!(violations(None, 60, &[40]), 0);
         assert_eq!(violations(None, 60, &[]), 1, "not posted");
         assert_eq!(violations(None, 60, &[40, 40]), 1, "posted twice");
-        let refund = || {
-            Some(office_refund(
-                RefundScope::Amount { amount: Money(10) },
-                true,
-            ))
-        };
+        let refund = || Some(office_refund(RefundScope::Amount { amount: Money(10) }, true));
         assert_eq!(violations(refund(), 100, &[10]), 0);
         assert_eq!(violations(refund(), 100, &[9]), 1);
         assert_eq!(violations(None, 100, &[10]), 1);

@@ -26,10 +26,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
     for room in &record.rooms {
         let once: BTreeSet<_> = room.roster.iter().collect();
         if once.len() != room.roster.len() {
-            wrong.push(format!(
-                "{:032x}: a person is in the roster twice",
-                room.event.0
-            ));
+            wrong.push(format!("{:032x}: a person is in the roster twice", room.event.0));
         }
     }
     // A queue token belongs to the buyer who received it first.
@@ -47,10 +44,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             if op.who.starts_with("account") {
                 continue;
             }
-            let (who, event) = (
-                base::identity::person_id(OWN_ISSUER, &op.who),
-                EventId(event.as_u128()),
-            );
+            let (who, event) = (base::identity::person_id(OWN_ISSUER, &op.who), EventId(event.as_u128()));
             let room = record.rooms.iter().find(|room| room.event == event);
             if room.is_some_and(|room| !room.roster.contains(&who)) {
                 wrong.push(format!(
@@ -63,11 +57,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             }
         }
     }
-    for op in record
-        .ops
-        .iter()
-        .filter(|op| op.path == "/api/v1/queue/status")
-    {
+    for op in record.ops.iter().filter(|op| op.path == "/api/v1/queue/status") {
         let Reply::Answered(200, body) = &op.reply else {
             continue;
         };
@@ -89,9 +79,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
         if body["status"] == "admitted" {
             let reached = record.changes().any(|(entry, change)| match change {
                 Change::QueueAdmitted { event, cursor } => {
-                    *event == room.event
-                        && Some(*cursor) > position
-                        && entry.applied_at <= op.returned
+                    *event == room.event && Some(*cursor) > position && entry.applied_at <= op.returned
                 }
                 _ => false,
             });
@@ -152,10 +140,7 @@ fn cursors(record: &RunRecord) -> Vec<String> {
                     Change::QueueAdmitted { event, cursor } => {
                         let known = cursors.entry(*event).or_default();
                         if let Some(why) = known.step(*cursor, entry.at.0) {
-                            wrong.push(format!(
-                                "shard {} entry {}: {why}",
-                                entry.shard, entry.index
-                            ));
+                            wrong.push(format!("shard {} entry {}: {why}", entry.shard, entry.index));
                         }
                     }
                     _ => {}
@@ -167,9 +152,7 @@ fn cursors(record: &RunRecord) -> Vec<String> {
         let joined = cursors.get(&room.event).map(|it| it.verified.values());
         let joined: BTreeSet<_> = joined.into_iter().flatten().map(|it| it.index).collect();
         let others = room.verified.iter().filter(|index| !joined.contains(index));
-        wrong.extend(
-            others.map(|index| format!("entry {index} is a second position of an address")),
-        );
+        wrong.extend(others.map(|index| format!("entry {index} is a second position of an address")));
     }
     wrong
 }
@@ -178,16 +161,13 @@ impl Cursor {
     fn join(&mut self, room: &RoomView, command: &Command, numbers: &[u64]) -> Option<String> {
         let buyers = match command {
             Command::JoinQueue { buyers, .. } => Some(buyers.clone()),
-            Command::JoinWithCodes { joins, .. } => {
-                Some(joins.iter().map(|(buyer, _)| *buyer).collect())
-            }
+            Command::JoinWithCodes { joins, .. } => Some(joins.iter().map(|(buyer, _)| *buyer).collect()),
             _ => None,
         };
         let Some(buyers) = buyers else {
             let is_verified = |index: &&u64| self.verified.values().any(|it| it.index == **index);
             let new = numbers.iter().filter(|index| !is_verified(index));
-            self.unverified
-                .extend(new.filter_map(|index| room.position(*index)));
+            self.unverified.extend(new.filter_map(|index| room.position(*index)));
             return None;
         };
         for (buyer, number) in buyers
@@ -202,10 +182,7 @@ impl Cursor {
                 None => entry.late.is_some() == position.is_some_and(|it| it < self.at),
             };
             if !is_right {
-                return Some(format!(
-                    "{:032x} got {entry:?} at the cursor {}",
-                    buyer.0, self.at
-                ));
+                return Some(format!("{:032x} got {entry:?} at the cursor {}", buyer.0, self.at));
             }
             if let Some(position) = position {
                 self.unverified.remove(&position);
@@ -220,9 +197,7 @@ impl Cursor {
         };
         let (from, joined) = (self.at, self.joined);
         if to <= from || to > joined {
-            return Some(format!(
-                "the cursor went from {from} to {to}, of {joined} people"
-            ));
+            return Some(format!("the cursor went from {from} to {to}, of {joined} people"));
         }
         let full = PERSON.max(self.rate * BURST_MS) + PERSON;
         let earned = now.saturating_sub(stepped_at).saturating_mul(self.rate);
@@ -232,13 +207,7 @@ impl Cursor {
         let cost = (to - from - self.unverified.range(from..to).count() as u64) * PERSON;
         let fits = cost <= self.credit;
         self.credit = self.credit.saturating_sub(cost);
-        (!fits).then(|| {
-            format!(
-                "{} people were admitted at once at {} a minute",
-                to - from,
-                self.rate
-            )
-        })
+        (!fits).then(|| format!("{} people were admitted at once at {} a minute", to - from, self.rate))
     }
 }
 
@@ -301,14 +270,7 @@ mod tests {
                 Some((200, json!({"queue_token": "t"}))),
             ));
             let reported = json!({"queue_position": position, "status": status});
-            let mut asked = op(
-                name,
-                at,
-                at + 10,
-                "GET",
-                "/api/v1/queue/status",
-                Some((200, reported)),
-            );
+            let mut asked = op(name, at, at + 10, "GET", "/api/v1/queue/status", Some((200, reported)));
             asked.token = "t".to_owned();
             record.ops.push(asked);
             // This test ignores violations of the rate.

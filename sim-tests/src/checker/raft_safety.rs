@@ -48,10 +48,7 @@ impl Safety {
     }
 
     pub fn applied(&mut self, node: usize, group: u32, index: u64, term: u64) {
-        let (before, old_term) = self
-            .at
-            .insert((node, group), (index, term))
-            .unwrap_or_default();
+        let (before, old_term) = self.at.insert((node, group), (index, term)).unwrap_or_default();
         if index != before + 1 && (before, index) != (0, 0) {
             self.broken.push(format!(
                 "group {group}: node {} applied {index} after {before}",

@@ -59,11 +59,7 @@ fn acknowledged(record: &RunRecord) -> Vec<String> {
         *slot = Some(slot.map_or(op.returned, |before| before.min(op.returned)));
     }
     let mut wrong = Vec::new();
-    for op in record
-        .ops
-        .iter()
-        .filter(|op| op.method == "GET" && is_linearizable(op))
-    {
+    for op in record.ops.iter().filter(|op| op.method == "GET" && is_linearizable(op)) {
         let (Reply::Answered(200, body), Some(order)) = (&op.reply, order_in(&op.path)) else {
             continue;
         };
@@ -88,9 +84,7 @@ fn orders(record: &RunRecord) -> Vec<String> {
     let mut statuses: BTreeMap<OrderId, Vec<(Duration, ShownStatus)>> = BTreeMap::new();
     for (entry, order, change) in record.order_changes() {
         let shown_status = match change {
-            Change::OrderPaid { .. }
-            | Change::TicketsRefunded { .. }
-            | Change::TicketsMoved { .. } => "paid",
+            Change::OrderPaid { .. } | Change::TicketsRefunded { .. } | Change::TicketsMoved { .. } => "paid",
             Change::OrderClosed { why, .. } => match why {
                 CloseReason::Cancelled => "cancelled",
                 CloseReason::Expired => "expired",
@@ -116,15 +110,11 @@ fn orders(record: &RunRecord) -> Vec<String> {
         let past = statuses.get(&order).map_or(&[][..], Vec::as_slice);
         let known = past.partition_point(|(at, _)| *at <= op.returned);
         let from = if is_linearizable(op) {
-            past.partition_point(|(at, _)| *at <= op.invoked)
-                .saturating_sub(1)
+            past.partition_point(|(at, _)| *at <= op.invoked).saturating_sub(1)
         } else {
             0
         };
-        if !past[from..known]
-            .iter()
-            .any(|(_, shown_status)| *shown_status == seen)
-        {
+        if !past[from..known].iter().any(|(_, shown_status)| *shown_status == seen) {
             wrong.push(format!(
                 "{} read {order} as {seen} between {:?} and {:?}; it was {:?}",
                 op.who,
@@ -156,17 +146,12 @@ fn maps(record: &RunRecord) -> Vec<String> {
             continue;
         };
         let section = &body["sections"][0];
-        let number = record
-            .sections
-            .iter()
-            .position(|name| section["name"] == name.as_str());
-        let event = body["event_id"]
-            .as_str()
-            .and_then(|id| id.parse::<uuid::Uuid>().ok());
+        let number = record.sections.iter().position(|name| section["name"] == name.as_str());
+        let event = body["event_id"].as_str().and_then(|id| id.parse::<uuid::Uuid>().ok());
         let known = number.zip(event).and_then(|(number, event)| {
-            revisions.iter().find(|(key, _)| {
-                usize::from(key.section.0) == number && key.event.0 == event.as_u128()
-            })
+            revisions
+                .iter()
+                .find(|(key, _)| usize::from(key.section.0) == number && key.event.0 == event.as_u128())
         });
         let (Some((_, past)), Some(reported)) = (known, section["revision"].as_u64()) else {
             continue;
@@ -187,9 +172,7 @@ fn maps(record: &RunRecord) -> Vec<String> {
             .filter(|(at, _)| *at <= op.returned)
             .map(|(_, revision)| *revision)
             .max();
-        if floor.is_some_and(|floor| reported < floor)
-            || ceiling.is_none_or(|ceiling| reported > ceiling)
-        {
+        if floor.is_some_and(|floor| reported < floor) || ceiling.is_none_or(|ceiling| reported > ceiling) {
             wrong.push(format!(
                 "{} {} at {:?} returned revision {reported} with an age of {age:?}; the revision was {floor:?} then and {ceiling:?} at the time of the answer",
                 op.who, op.path, op.invoked
@@ -262,16 +245,7 @@ mod tests {
             Some((200, json!({}))),
         ));
         let read = format!("{path}?consistency=linearizable");
-        let reads = |at, status: &str| {
-            op(
-                "bob",
-                at,
-                at + 9,
-                "GET",
-                &read,
-                Some((200, json!({"status": status}))),
-            )
-        };
+        let reads = |at, status: &str| op("bob", at, at + 9, "GET", &read, Some((200, json!({"status": status}))));
         record.ops.push(reads(50, "pending"));
         record.ops.push(reads(150, "paid"));
         assert_eq!(check(&record).len(), 0);

@@ -34,9 +34,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             _ => {}
         }
     }
-    let charged = declined
-        .iter()
-        .filter(|(order, _)| !without_method.contains(order));
+    let charged = declined.iter().filter(|(order, _)| !without_method.contains(order));
     let wrong = charged.filter_map(|(order, attempts)| {
         let refused = record.refused_payments.get(order).copied().unwrap_or(0);
         (attempts.len() > refused).then(|| {

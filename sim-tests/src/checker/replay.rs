@@ -20,9 +20,7 @@ use server::machines::SystemMachine;
 use super::archive_loses_nothing::{ArchiveStep, ArchiveWatch};
 use super::effects;
 use super::order_books::OrderBooks;
-use super::run_record::{
-    AppliedCommand, BuyerCount, CodeUse, DrawnView, Entry, GroupsView, RoomView, SectionCount,
-};
+use super::run_record::{AppliedCommand, BuyerCount, CodeUse, DrawnView, Entry, GroupsView, RoomView, SectionCount};
 use crate::committed_log::{GroupLog, Logged};
 
 /// Number of entries between two snapshots.
@@ -68,10 +66,7 @@ pub fn replay(logs: &BTreeMap<ShardId, GroupLog>) -> Replayed {
         ledgers.push(replayer.ledger);
     }
     let ledgers: Vec<&Ledger> = ledgers.iter().collect();
-    let events: BTreeSet<EventId> = ledgers
-        .iter()
-        .flat_map(|it| it.seats().event_ids())
-        .collect();
+    let events: BTreeSet<EventId> = ledgers.iter().flat_map(|it| it.seats().event_ids()).collect();
     let found = events
         .into_iter()
         .filter_map(|event| ledger::agreement::disagreements(&ledgers, event));
@@ -85,12 +80,7 @@ pub fn shard_facts(entries: &[Entry]) -> BTreeMap<ShardId, Vec<FeedLine>> {
     for entry in entries {
         let changes = entry.commands.iter().flat_map(|applied| &applied.changes);
         let feed = feeds.entry(entry.shard).or_default();
-        add_facts(
-            feed,
-            entry.index,
-            entry.at,
-            changes.cloned().map(Fact::Change),
-        );
+        add_facts(feed, entry.index, entry.at, changes.cloned().map(Fact::Change));
     }
     feeds
 }
@@ -130,12 +120,7 @@ pub fn system_commands(log: &GroupLog) -> Vec<(u64, SystemCommand)> {
     commands
 }
 
-fn add_facts(
-    feed: &mut Vec<FeedLine>,
-    index: u64,
-    at: Timestamp,
-    facts: impl IntoIterator<Item = Fact>,
-) {
+fn add_facts(feed: &mut Vec<FeedLine>, index: u64, at: Timestamp, facts: impl IntoIterator<Item = Fact>) {
     let numbered = (feed.len() as u64 + 1..).zip(facts);
     feed.extend(numbered.map(|(number, fact)| FeedLine {
         number,
@@ -209,21 +194,15 @@ impl Replayer<'_> {
             if parts.is_none() {
                 self.into.books.read_after(&self.ledger, index, &applied);
             }
-            let steps = self
-                .archive
-                .steps_after(&self.ledger, index, &applied.command);
+            let steps = self.archive.steps_after(&self.ledger, index, &applied.command);
             self.into.archive_steps.extend(steps);
             match parts {
-                Some(parts) if parts.iter().flat_map(|it| &it.changes).eq(&applied.changes) => {
-                    commands.extend(parts)
-                }
+                Some(parts) if parts.iter().flat_map(|it| &it.changes).eq(&applied.changes) => commands.extend(parts),
                 _ => commands.push(applied),
             }
         }
         self.mark_rare_events(&commands);
-        let digest = logged
-            .digest
-            .filter(|digest| *digest != self.ledger.digest());
+        let digest = logged.digest.filter(|digest| *digest != self.ledger.digest());
         if digest.is_some() {
             self.into.state_differences.push(format!(
                 "shard {}: a replica differs from the log after entry {index}",
@@ -263,12 +242,7 @@ impl Replayer<'_> {
             .any(|applied| matches!(applied.command, Command::InstallEvent(_)))
         {
             for event in self.ledger.seats().event_ids() {
-                touched.extend(
-                    self.ledger
-                        .seats()
-                        .sections(event)
-                        .map(|section| section.key()),
-                );
+                touched.extend(self.ledger.seats().sections(event).map(|section| section.key()));
             }
         }
         for event in self.ledger.seats().event_ids() {
@@ -279,10 +253,7 @@ impl Replayer<'_> {
                 }
             }
         }
-        touched
-            .into_iter()
-            .filter_map(|key| self.count(key))
-            .collect()
+        touched.into_iter().filter_map(|key| self.count(key)).collect()
     }
 
     fn count(&self, key: SectionKey) -> Option<SectionCount> {
@@ -327,19 +298,14 @@ impl Replayer<'_> {
             let (rules, rooms) = (&plan.rules, self.ledger.phases(event).chain([plan]));
             let sessions = rooms.filter_map(|it| self.ledger.buyer(it.event, buyer).session);
             let own = orders.iter().filter(|order| {
-                let refunded =
-                    matches!(order.phase(), OrderPhase::Refunding | OrderPhase::Refunded);
+                let refunded = matches!(order.phase(), OrderPhase::Refunding | OrderPhase::Refunded);
                 (order.event, order.buyer) == (event, buyer) && !refunded
             });
             let seats = |by_office: bool| {
-                let orders = own
-                    .clone()
-                    .filter(move |order| order.is_by_office() == by_office);
+                let orders = own.clone().filter(move |order| order.is_by_office() == by_office);
                 orders.map(|order| u32::from(order.admission_count(plan)))
             };
-            let paid = own
-                .clone()
-                .filter(|order| order.phase() == OrderPhase::Paid);
+            let paid = own.clone().filter(|order| order.phase() == OrderPhase::Paid);
             let codes = paid.filter_map(|order| {
                 let voucher = rules.voucher(order.voucher()?.code.voucher)?;
                 Some(CodeUse {
@@ -389,11 +355,7 @@ impl Replayer<'_> {
     fn rooms(&mut self) {
         for event in self.ledger.events() {
             let rules = &event.plan.rules;
-            let Some((room, queue)) = self
-                .ledger
-                .waiting_room(event.plan.event)
-                .zip(rules.queue.as_ref())
-            else {
+            let Some((room, queue)) = self.ledger.waiting_room(event.plan.event).zip(rules.queue.as_ref()) else {
                 continue;
             };
             let drawn = room.draw().map(|drawn| DrawnView {
@@ -411,11 +373,7 @@ impl Replayer<'_> {
                 event: event.plan.event,
                 phase: rules.phase().map_or(0, |phase| phase.number),
                 nights: match rules.phase() {
-                    Some(_) => self
-                        .ledger
-                        .other_nights(event.plan.event)
-                        .map(|it| it.event)
-                        .collect(),
+                    Some(_) => self.ledger.other_nights(event.plan.event).map(|it| it.event).collect(),
                     None => vec![event.plan.event],
                 },
                 shard: self.shard,
@@ -516,9 +474,7 @@ impl Replayer<'_> {
                     Change::OrderCommitted { .. } if expired => {
                         probes::reached(Mark::ExpiryThenSale);
                     }
-                    Change::QueueDrawn { .. }
-                        if self.first_join.is_some_and(|term| term != self.term) =>
-                    {
+                    Change::QueueDrawn { .. } if self.first_join.is_some_and(|term| term != self.term) => {
                         probes::reached(Mark::DrawAfterFailover);
                     }
                     _ => {}

@@ -13,8 +13,7 @@ use ledger::events::EventRules;
 use ledger::queue::ClosedRoster;
 use ledger::seats::Counts;
 use ledger::{
-    BuyerId, Command, EventId, HoldGeneration, LegKey, OrderId, Outcome, SectionKey, SectionNo,
-    ShardId, Timestamp,
+    BuyerId, Command, EventId, HoldGeneration, LegKey, OrderId, Outcome, SectionKey, SectionNo, ShardId, Timestamp,
 };
 
 use super::archive_loses_nothing::ArchiveStep;
@@ -116,11 +115,7 @@ impl RunRecord {
         for applied in self.entries.iter().flat_map(|entry| &entry.commands) {
             if let Command::InstallEvent(plan) = &applied.command {
                 let sections = (0..plan.sections.len() as u16).map(SectionNo);
-                extras.extend(
-                    sections
-                        .filter(|it| plan.is_extra(*it))
-                        .map(|it| (plan.event, it)),
-                );
+                extras.extend(sections.filter(|it| plan.is_extra(*it)).map(|it| (plan.event, it)));
             }
         }
         extras

@@ -19,9 +19,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
     let mut wrong = Vec::new();
     for ((who, key, path), ops) in record.requests(known) {
         if let Some(order) = refused_then_held(record, &ops) {
-            wrong.push(format!(
-                "{who} {key} was refused, and then got order {order}"
-            ));
+            wrong.push(format!("{who} {key} was refused, and then got order {order}"));
         }
         let mut answers: BTreeMap<(String, String), u64> = BTreeMap::new();
         for op in ops {
@@ -30,8 +28,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             };
             let fields = ["event_id", "order_id", "seats", "price", "ticket_ids"];
             // It spends whatever credit the buyer has by then; `credit_is_conserved` checks the amounts.
-            let follows_credit =
-                |field| path.ends_with("/credit") && matches!(field, "seats" | "price");
+            let follows_credit = |field| path.ends_with("/credit") && matches!(field, "seats" | "price");
             let fields = fields.map(|field| {
                 if follows_credit(field) {
                     String::new()
@@ -39,18 +36,13 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
                     body[field].to_string()
                 }
             });
-            *answers
-                .entry((op.body.to_string(), fields.join(" ")))
-                .or_default() += 1;
+            *answers.entry((op.body.to_string(), fields.join(" "))).or_default() += 1;
         }
         let keyed = !key.is_empty() || path.contains("/orders/");
         let mut bodies: Vec<_> = answers.keys().map(|(body, _)| body).collect();
         bodies.dedup();
         if keyed && answers.len() > bodies.len() {
-            wrong.push(format!(
-                "{who} {path} {key}: {:?}",
-                answers.keys().collect::<Vec<_>>()
-            ));
+            wrong.push(format!("{who} {path} {key}: {:?}", answers.keys().collect::<Vec<_>>()));
         }
         if path == "/api/v1/seats/reserve" && keyed && bodies.len() > 1 {
             wrong.push(format!("{who} reserved {bodies:?} with one key"));
@@ -61,9 +53,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
 
 /// The order that one of `ops` was granted after an equal request had been refused because of taken seats.
 fn refused_then_held(record: &RunRecord, ops: &[&Op]) -> Option<String> {
-    let seats_taken = |op: &&&Op| {
-        ["SEAT_TAKEN", "NOT_ENOUGH_SEATS", "PHASE_SHARE_SOLD"].contains(&&*op.reply.code())
-    };
+    let seats_taken = |op: &&&Op| ["SEAT_TAKEN", "NOT_ENOUGH_SEATS", "PHASE_SHARE_SOLD"].contains(&&*op.reply.code());
     let refused = ops.iter().filter(seats_taken).collect::<Vec<_>>();
     ops.iter().find_map(|op| {
         let after = |refused: &&&Op| refused.body == op.body && refused.returned < op.invoked;
@@ -73,9 +63,7 @@ fn refused_then_held(record: &RunRecord, ops: &[&Op]) -> Option<String> {
         let home = answer["order_id"].as_str().and_then(parse_order);
         let clock = |at| home.map_or(0, |order| record.ledger_clock_ms(order.home(), at));
         // A leader's clock may have jumped.
-        let is_remembered = |refused: &&&Op| {
-            clock(op.returned) < clock(refused.invoked) + REFUSED_ORDER_RETENTION_MS
-        };
+        let is_remembered = |refused: &&&Op| clock(op.returned) < clock(refused.invoked) + REFUSED_ORDER_RETENTION_MS;
         let mut refused = refused.iter().copied();
         let repeats = refused.any(|refused| after(&refused) && is_remembered(&refused));
         (op.key.is_some() && repeats).then(|| answer["order_id"].to_string())
@@ -107,34 +95,10 @@ mod tests {
             })
             .len()
         };
-        assert_eq!(
-            run(vec![
-                reserve("k", json!(1), "a"),
-                reserve("k", json!(1), "a")
-            ]),
-            0
-        );
-        assert_eq!(
-            run(vec![
-                reserve("k", json!(1), "a"),
-                reserve("l", json!(1), "b")
-            ]),
-            0
-        );
-        assert_eq!(
-            run(vec![
-                reserve("k", json!(1), "a"),
-                reserve("k", json!(1), "b")
-            ]),
-            1
-        );
-        assert_eq!(
-            run(vec![
-                reserve("k", json!(1), "a"),
-                reserve("k", json!(2), "a")
-            ]),
-            1
-        );
+        assert_eq!(run(vec![reserve("k", json!(1), "a"), reserve("k", json!(1), "a")]), 0);
+        assert_eq!(run(vec![reserve("k", json!(1), "a"), reserve("l", json!(1), "b")]), 0);
+        assert_eq!(run(vec![reserve("k", json!(1), "a"), reserve("k", json!(1), "b")]), 1);
+        assert_eq!(run(vec![reserve("k", json!(1), "a"), reserve("k", json!(2), "a")]), 1);
     }
 
     #[test]

@@ -36,16 +36,12 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             Verdict::Explained => {}
             Verdict::Undecided => undecided += 1,
             Verdict::Impossible => {
-                wrong.push(format!(
-                    "{seat}: no order of these explains all: {operations:?}"
-                ));
+                wrong.push(format!("{seat}: no order of these explains all: {operations:?}"));
             }
         }
     }
     if undecided * 20 > checked {
-        wrong.push(format!(
-            "{undecided} of {checked} seats could not be decided"
-        ));
+        wrong.push(format!("{undecided} of {checked} seats could not be decided"));
     }
     wrong
 }
@@ -88,19 +84,13 @@ fn operations_by_seat(record: &RunRecord) -> BTreeMap<String, Vec<Operation>> {
     let mut of_order: BTreeMap<usize, BTreeSet<String>> = BTreeMap::new();
     let mut events: BTreeMap<usize, &str> = BTreeMap::new();
     let mut unanswered = usize::MAX;
-    for ops in record
-        .requests(|op| op.path == "/api/v1/seats/reserve")
-        .values()
-    {
+    for ops in record.requests(|op| op.path == "/api/v1/seats/reserve").values() {
         let Some(request) = merged(record, ops, 201) else {
             continue;
         };
         let held = request.answer.and_then(|answer| {
             let id = parse_order(answer["order_id"].as_str()?)?;
-            let until = answer["held_until"]
-                .as_str()?
-                .parse::<jiff::Timestamp>()
-                .ok()?;
+            let until = answer["held_until"].as_str()?.parse::<jiff::Timestamp>().ok()?;
             Some((id, until.as_millisecond() as u64, ids(&answer["seats"])))
         });
         // An order whose answer was lost gets a number that no other answer names.
@@ -114,33 +104,23 @@ fn operations_by_seat(record: &RunRecord) -> BTreeMap<String, Vec<Operation>> {
                 (unanswered, 0, named(&request.first.body))
             }
         };
-        events.insert(
-            order,
-            request.first.body["event_id"].as_str().unwrap_or_default(),
-        );
+        events.insert(order, request.first.body["event_id"].as_str().unwrap_or_default());
         for seat in names {
             of_order.entry(order).or_default().insert(seat.clone());
             let kind = OperationKind::Hold(order, until);
             let (from, to) = (request.from, request.to);
-            seats
-                .entry(seat)
-                .or_default()
-                .push(Operation { kind, from, to });
+            seats.entry(seat).or_default().push(Operation { kind, from, to });
         }
     }
     for op in &record.ops {
-        let Some((order, id)) = order_in(&op.path).and_then(|id| Some((numbers.get(&id)?, id)))
-        else {
+        let Some((order, id)) = order_in(&op.path).and_then(|id| Some((numbers.get(&id)?, id))) else {
             continue;
         };
         let Some(effects) = effects(record, op, *order, id) else {
             continue;
         };
         for seat in of_order.get(order).into_iter().flatten() {
-            seats
-                .entry(seat.clone())
-                .or_default()
-                .extend(effects.clone());
+            seats.entry(seat.clone()).or_default().extend(effects.clone());
         }
     }
     let by_ticket: BTreeMap<&str, OrderId> = record
@@ -154,11 +134,7 @@ fn operations_by_seat(record: &RunRecord) -> BTreeMap<String, Vec<Operation>> {
         .collect();
     for op in record.ops.iter().filter(|op| is_possible(op)) {
         let from = record.wall_ms(op.invoked);
-        let at = |kind| Operation {
-            kind,
-            from,
-            to: None,
-        };
+        let at = |kind| Operation { kind, from, to: None };
         let order = match op.path.strip_prefix("/api/v1/organizer/orders/") {
             Some(path) => path.strip_suffix("/move").and_then(parse_order),
             None if op.path == "/api/v1/returns" => {
@@ -177,9 +153,7 @@ fn operations_by_seat(record: &RunRecord) -> BTreeMap<String, Vec<Operation>> {
             // The new seat is held and sold at once, and can be returned later.
             unanswered -= 1;
             let seat = op.body["tickets"][0]["seat_id"].as_str();
-            let operations = seats
-                .entry(seat.unwrap_or_default().to_owned())
-                .or_default();
+            let operations = seats.entry(seat.unwrap_or_default().to_owned()).or_default();
             operations.extend([
                 at(OperationKind::Hold(unanswered, 0)),
                 at(OperationKind::Sell(unanswered)),
@@ -193,11 +167,7 @@ fn operations_by_seat(record: &RunRecord) -> BTreeMap<String, Vec<Operation>> {
             continue;
         };
         let from = record.wall_ms(op.invoked);
-        let at = |kind| Operation {
-            kind,
-            from,
-            to: None,
-        };
+        let at = |kind| Operation { kind, from, to: None };
         let mut effects = vec![at(OperationKind::Free(*order))];
         if let Reply::Answered(400.., refusal) = &op.reply
             && refusal["order_id"].is_string()
@@ -207,30 +177,19 @@ fn operations_by_seat(record: &RunRecord) -> BTreeMap<String, Vec<Operation>> {
             effects.push(at(OperationKind::Hold(unanswered, 0)));
         }
         for seat in of_order.get(order).into_iter().flatten() {
-            seats
-                .entry(seat.clone())
-                .or_default()
-                .extend(effects.clone());
+            seats.entry(seat.clone()).or_default().extend(effects.clone());
         }
     }
     let cancels = |op: &&Op| op.path.ends_with("/sale") && op.body["action"] == "cancel";
     // Every order of a cancelled event is closed or refunded at some time.
     for (order, event) in events {
-        let cancelled = record
-            .ops
-            .iter()
-            .filter(cancels)
-            .filter(|op| op.path.contains(event));
+        let cancelled = record.ops.iter().filter(cancels).filter(|op| op.path.contains(event));
         let Some(from) = cancelled.map(|op| record.wall_ms(op.invoked)).min() else {
             continue;
         };
         for seat in of_order.get(&order).into_iter().flatten() {
             let kind = OperationKind::Free(order);
-            let refunded = Operation {
-                kind,
-                from,
-                to: None,
-            };
+            let refunded = Operation { kind, from, to: None };
             seats.entry(seat.clone()).or_default().push(refunded);
         }
     }
@@ -319,17 +278,12 @@ fn seat_map_reads(record: &RunRecord, seats: &mut BTreeMap<String, Vec<Operation
                     'S' => OperationKind::SeenSold,
                     _ => continue,
                 };
-                let (Some(operations), count) =
-                    (seats.get_mut(&seat), counts.entry(seat).or_default())
-                else {
+                let (Some(operations), count) = (seats.get_mut(&seat), counts.entry(seat).or_default()) else {
                     continue;
                 };
                 if *count < READS_MAX {
                     *count += 1;
-                    let (from, to) = (
-                        record.wall_ms(op.invoked),
-                        Some(record.wall_ms(op.returned)),
-                    );
+                    let (from, to) = (record.wall_ms(op.invoked), Some(record.wall_ms(op.returned)));
                     operations.push(Operation { kind, from, to });
                 }
             }
@@ -343,8 +297,7 @@ fn deduplicate(operations: &mut Vec<Operation>) {
     let mut open: Vec<OperationKind> = Vec::new();
     operations.sort_by_key(|operation| (operation.from, operation.to.is_none()));
     // A request and its repetitions are one operation that began with the first request.
-    let began: Vec<(OperationKind, u64)> =
-        operations.iter().map(|one| (one.kind, one.from)).collect();
+    let began: Vec<(OperationKind, u64)> = operations.iter().map(|one| (one.kind, one.from)).collect();
     let answered = operations.iter().filter(|one| one.to.is_some());
     let sold: Vec<_> = answered.map(|one| one.kind).collect();
     for operation in operations.iter_mut() {
@@ -413,14 +366,7 @@ mod tests {
 
     fn about(n: u128, method: &str, kind: &str, from: u64, status: u16) -> Op {
         let path = format!("/api/v1/orders/{}/{kind}", text(order(1, n)));
-        op(
-            "x",
-            from,
-            from + 100,
-            method,
-            &path,
-            Some((status, Value::Null)),
-        )
+        op("x", from, from + 100, method, &path, Some((status, Value::Null)))
     }
 
     fn run(ops: Vec<Op>) -> usize {
@@ -455,27 +401,15 @@ mod tests {
         let (ann, bob) = (reserve("ann", 1, 1_000), reserve("bob", 2, 5_000));
         assert_eq!(run(vec![ann.clone(), bob.clone()]), 1, "ann still has it");
         assert_eq!(
-            run(vec![
-                ann.clone(),
-                about(1, "DELETE", "hold", 2_000, 200),
-                bob.clone()
-            ]),
+            run(vec![ann.clone(), about(1, "DELETE", "hold", 2_000, 200), bob.clone()]),
             0
         );
         assert_eq!(
-            run(vec![
-                ann.clone(),
-                about(1, "DELETE", "hold", 2_000, 503),
-                bob.clone()
-            ]),
+            run(vec![ann.clone(), about(1, "DELETE", "hold", 2_000, 503), bob.clone()]),
             0
         );
         assert_eq!(
-            run(vec![
-                ann.clone(),
-                about(1, "POST", "pay", 2_000, 200),
-                bob.clone()
-            ]),
+            run(vec![ann.clone(), about(1, "POST", "pay", 2_000, 200), bob.clone()]),
             1
         );
         assert_eq!(
@@ -484,14 +418,6 @@ mod tests {
             "ann's time was over"
         );
         let refunded = about(1, "POST", "refund", 3_000, 202);
-        assert_eq!(
-            run(vec![
-                ann,
-                about(1, "POST", "pay", 2_000, 200),
-                refunded,
-                bob
-            ]),
-            0
-        );
+        assert_eq!(run(vec![ann, about(1, "POST", "pay", 2_000, 200), refunded, bob]), 0);
     }
 }

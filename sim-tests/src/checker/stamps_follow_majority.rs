@@ -16,10 +16,7 @@ const BEHIND_MS_MAX: u64 = 180_000;
 pub(super) fn check(record: &RunRecord) -> Vec<String> {
     let mut wrong = Vec::new();
     for entry in &record.entries {
-        let Some(proposed_at) = entry
-            .proposed_at
-            .filter(|at| *at < record.clocks_agree_until)
-        else {
+        let Some(proposed_at) = entry.proposed_at.filter(|at| *at < record.clocks_agree_until) else {
             continue;
         };
         let (stamp_ms, true_ms) = (entry.at.0, record.wall_ms(proposed_at));

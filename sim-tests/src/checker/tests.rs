@@ -73,10 +73,7 @@ fn settled() -> Evidence {
 }
 
 fn shard(evidence: &mut Evidence) -> &mut VerificationView {
-    evidence
-        .shards
-        .get_mut(&1)
-        .expect("the example has shard 1")
+    evidence.shards.get_mut(&1).expect("the example has shard 1")
 }
 
 /// A property, and a change to [`settled`] that violates it.
@@ -159,17 +156,10 @@ fn differences_that_the_replay_has_found_are_violations() {
         ..RunRecord::default()
     };
     let found: Vec<_> = check_run(&record).iter().map(|one| one.property).collect();
-    let expected = [
-        "replicas_agree",
-        "snapshot_equals_replay",
-        "outcomes_match_replay",
-    ];
+    let expected = ["replicas_agree", "snapshot_equals_replay", "outcomes_match_replay"];
     assert_eq!(found, expected);
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("src/checker");
-    for (property, _) in RUN_CHECKS
-        .iter()
-        .filter(|(name, _)| !expected.contains(name))
-    {
+    for (property, _) in RUN_CHECKS.iter().filter(|(name, _)| !expected.contains(name)) {
         let text = std::fs::read_to_string(folder.join(format!("{property}.rs")));
         let has_test = text.expect("each property has a file").contains("#[test]");
         assert!(has_test, "{property} has no example");
@@ -179,10 +169,7 @@ fn differences_that_the_replay_has_found_are_violations() {
 /// `docs/internals/invariants.md` names the checker of each promise.
 #[test]
 fn the_document_of_invariants_names_every_property() {
-    let path = concat!(
-        env!("CARGO_MANIFEST_DIR"),
-        "/../docs/internals/invariants.md"
-    );
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/internals/invariants.md");
     let text = std::fs::read_to_string(path).expect("the document exists");
     let missing: Vec<_> = properties()
         .filter(|name| !text.contains(&format!("`{name}`")))

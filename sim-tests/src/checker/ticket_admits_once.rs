@@ -34,10 +34,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             wrong.push(format!("a scan of ticket {name} counts twice"));
         }
         let mut days = days.get(&scan.id).into_iter().flatten();
-        let visit = (
-            *ticket,
-            days.find(|it| it.contains(scan.at())).map(|it| it.from),
-        );
+        let visit = (*ticket, days.find(|it| it.contains(scan.at())).map(|it| it.from));
         match scan.movement {
             Movement::Entry if inside.insert(visit, scan.id).is_some() => {
                 wrong.push(format!("ticket {name} came in while it was inside"));
@@ -99,9 +96,7 @@ fn admitted_twice(record: &RunRecord) -> Vec<String> {
     let mut admitted: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     let mut may_come_again: BTreeSet<&str> = BTreeSet::new();
     let shown = record.ops.iter().filter_map(|op| match &op.reply {
-        Reply::Answered(200, ticket) => {
-            Some((ticket["code"].as_str()?, ticket["days"].as_array()?.len()))
-        }
+        Reply::Answered(200, ticket) => Some((ticket["code"].as_str()?, ticket["days"].as_array()?.len())),
         _ => None,
     });
     let days: BTreeMap<&str, usize> = shown.collect();
@@ -122,9 +117,9 @@ fn admitted_twice(record: &RunRecord) -> Vec<String> {
             scans.insert(text("scan_id"));
         }
     }
-    let twice = admitted.into_iter().filter(|(code, scans)| {
-        scans.len() > *days.get(code).unwrap_or(&1) && !may_come_again.contains(code)
-    });
+    let twice = admitted
+        .into_iter()
+        .filter(|(code, scans)| scans.len() > *days.get(code).unwrap_or(&1) && !may_come_again.contains(code));
     twice
         .map(|(code, scans)| format!("{} people were admitted with code {code}", scans.len()))
         .collect()
@@ -172,11 +167,7 @@ mod tests {
         assert_eq!(found(again), 0);
         let twice = vec![scanned(1, come, false), scanned(2, come, false)];
         assert_eq!(found(twice), 1);
-        let repeated = vec![
-            scanned(1, come, false),
-            scanned(2, go, false),
-            scanned(2, go, false),
-        ];
+        let repeated = vec![scanned(1, come, false), scanned(2, go, false), scanned(2, go, false)];
         assert_eq!(found(repeated), 1);
     }
 

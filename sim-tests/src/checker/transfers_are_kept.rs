@@ -41,10 +41,7 @@ fn check_orders(record: &RunRecord) -> Vec<String> {
                 seats.insert(open.order, counts.sum());
             }
             Command::ChooseBankTransfer {
-                order,
-                price,
-                until,
-                ..
+                order, price, until, ..
             } => _ = chosen.entry((*order, *until)).or_insert(price.0),
             _ => {}
         }
@@ -139,11 +136,7 @@ mod tests {
         let order = order(1, 1);
         let paid = |amount| {
             let attempt = 1;
-            let started = Change::PaymentStarted {
-                order,
-                attempt,
-                amount,
-            };
+            let started = Change::PaymentStarted { order, attempt, amount };
             vec![started, Change::OrderCommitted { order }]
         };
         let closed = |why| vec![Change::OrderClosed { order, why }];

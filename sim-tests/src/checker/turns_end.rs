@@ -41,8 +41,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
                 continue;
             };
             let view = record.room_of(open);
-            let position =
-                view.and_then(|room| room.position(QueuePass::phase_and_index(pass.index).1));
+            let position = view.and_then(|room| room.position(QueuePass::phase_and_index(pass.index).1));
             let nobody_waited = view
                 .and_then(|room| rooms.get(&room.event))
                 .zip(position)
@@ -52,8 +51,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
                     // Those who are admitted within a second do not count as waiting.
                     moments.any(|moment| {
                         let admissible = moment.joined.min(room.first_winners.unwrap_or(u64::MAX));
-                        moment.cursor > at
-                            && admissible.saturating_sub(moment.cursor) <= room.rate_max / 60
+                        moment.cursor > at && admissible.saturating_sub(moment.cursor) <= room.rate_max / 60
                     })
                 });
             if !nobody_waited {
@@ -111,10 +109,7 @@ mod tests {
             event: EVENT,
             joined: 2,
         };
-        let admitted = |cursor| Change::QueueAdmitted {
-            event: EVENT,
-            cursor,
-        };
+        let admitted = |cursor| Change::QueueAdmitted { event: EVENT, cursor };
         let mut opened = entry(1, 9, ms, vec![Change::OrderOpened { order: of }]);
         opened.commands[0].command = Command::OpenOrder(Box::new(OpenOrder {
             order: of.order,

@@ -21,12 +21,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
         )];
     };
     let received = &deliveries.received;
-    let due = facts_between(
-        record,
-        [&from, &to],
-        Some(&deliveries.event),
-        &SUBSCRIBED_TYPES,
-    );
+    let due = facts_between(record, [&from, &to], Some(&deliveries.event), &SUBSCRIBED_TYPES);
     let missing = due.into_iter().filter_map(|(group, line, kind)| {
         let id = from.cluster.fact_id(group, line.number);
         let is_missing = !received.ids.contains(&id) && !received.has_gap_notice;
@@ -47,10 +42,7 @@ mod tests {
     #[test]
     fn every_matching_fact_after_the_subscription_arrives() {
         let (order, until) = (order(1, 1), Timestamp(9));
-        let (held, opened) = (
-            Change::OrderHeld { order, until },
-            Change::OrderOpened { order },
-        );
+        let (held, opened) = (Change::OrderHeld { order, until }, Change::OrderOpened { order });
         let changes = vec![held.clone(), opened, held.clone(), held];
         let mut record = with(vec![entry(1, 1, 10, changes)]);
         record.facts = shard_facts(&record.entries);
@@ -61,9 +53,7 @@ mod tests {
                 to: Some(cursor(5)),
                 ..Deliveries::default()
             };
-            let ids = numbers
-                .iter()
-                .map(|number| format!("{:016x}-1-{number}", 0));
+            let ids = numbers.iter().map(|number| format!("{:016x}-1-{number}", 0));
             deliveries.received.ids = ids.collect();
             record.deliveries = Some(deliveries);
             check(&record).len()

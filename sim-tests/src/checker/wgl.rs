@@ -85,9 +85,7 @@ pub fn search(operations: &[Operation], slack_ms: u64) -> Verdict {
             return Verdict::Undecided;
         }
         let left = |at: &usize| done >> at & 1 == 0;
-        let ends = (0..operations.len())
-            .filter(left)
-            .filter_map(|at| operations[at].to);
+        let ends = (0..operations.len()).filter(left).filter_map(|at| operations[at].to);
         let horizon = ends.min().unwrap_or(u64::MAX);
         for at in (0..operations.len()).filter(left) {
             let operation = operations[at];
@@ -108,17 +106,9 @@ fn step(seat: Seat, operation: Operation, horizon: u64, slack_ms: u64) -> Option
     let over = |until: u64| latest.saturating_add(slack_ms) >= until;
     match (operation.kind, seat) {
         (OperationKind::Hold(order, until), Seat::Free) => Some(Seat::Held(order, until)),
-        (OperationKind::Hold(order, until), Seat::Held(_, before)) if over(before) => {
-            Some(Seat::Held(order, until))
-        }
-        (OperationKind::Sell(order), Seat::Held(holder, _)) if holder == order => {
-            Some(Seat::Sold(order))
-        }
-        (OperationKind::Free(order), Seat::Held(holder, _) | Seat::Sold(holder))
-            if holder == order =>
-        {
-            Some(Seat::Free)
-        }
+        (OperationKind::Hold(order, until), Seat::Held(_, before)) if over(before) => Some(Seat::Held(order, until)),
+        (OperationKind::Sell(order), Seat::Held(holder, _)) if holder == order => Some(Seat::Sold(order)),
+        (OperationKind::Free(order), Seat::Held(holder, _) | Seat::Sold(holder)) if holder == order => Some(Seat::Free),
         // The hold had expired, or the order never had the seat, so nothing changes.
         (OperationKind::Free(_), _) => Some(seat),
         (OperationKind::SeenFree, Seat::Free) => Some(seat),
@@ -142,11 +132,7 @@ mod tests {
     }
 
     fn lost(kind: OperationKind, from: u64) -> Operation {
-        Operation {
-            kind,
-            from,
-            to: None,
-        }
+        Operation { kind, from, to: None }
     }
 
     #[test]
@@ -193,17 +179,11 @@ mod tests {
         let late = op(OperationKind::Hold(2, 20_000), 8_900, 9_100);
         assert_eq!(search(&[first, late], 0), Verdict::Explained);
         assert_eq!(
-            search(
-                &[first, op(OperationKind::Hold(2, 20_000), 8_700, 8_900)],
-                50
-            ),
+            search(&[first, op(OperationKind::Hold(2, 20_000), 8_700, 8_900)], 50),
             Verdict::Impossible
         );
         assert_eq!(
-            search(
-                &[first, op(OperationKind::Hold(2, 20_000), 8_700, 8_900)],
-                200
-            ),
+            search(&[first, op(OperationKind::Hold(2, 20_000), 8_700, 8_900)], 200),
             Verdict::Explained
         );
     }

@@ -25,11 +25,7 @@ pub struct SimAccounts {
 impl SimAccounts {
     pub fn new(sandboxes: Vec<Arc<Provider>>, adyen: Option<Arc<Adyen>>) -> Arc<Self> {
         let down = Mutex::default();
-        Arc::new(Self {
-            sandboxes,
-            adyen,
-            down,
-        })
+        Arc::new(Self { sandboxes, adyen, down })
     }
 
     /// The gateways of a node. `cluster` is the id from which it derives idempotency keys.

@@ -8,9 +8,9 @@ use ledger::payments::{PaymentStep, Purpose};
 use ledger::{Money, Timestamp};
 use payments::model::payment_id;
 use payments::{
-    Checkout, DisputeNotice, FailurePage, GatewayAnswer, GatewayTerms, LookUp, Notice, NoticeError,
-    NoticeRequest, PaymentCall, PaymentGateway, PaymentOrigin, PaymentPage, PaymentReading,
-    ProviderRefund, parse_claim, read_sandbox_webhook,
+    Checkout, DisputeNotice, FailurePage, GatewayAnswer, GatewayTerms, LookUp, Notice, NoticeError, NoticeRequest,
+    PaymentCall, PaymentGateway, PaymentOrigin, PaymentPage, PaymentReading, ProviderRefund, parse_claim,
+    read_sandbox_webhook,
 };
 use tokio::sync::oneshot;
 
@@ -41,11 +41,7 @@ impl SimGateway {
         })
     }
 
-    fn call_provider<'a>(
-        &'a self,
-        step: PaymentStep,
-        call: &'a PaymentCall,
-    ) -> BoxFuture<'a, GatewayAnswer> {
+    fn call_provider<'a>(&'a self, step: PaymentStep, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
         Box::pin(async move {
             if !(self.is_reachable)() {
                 tokio::time::sleep(TIMEOUT).await;
@@ -106,22 +102,15 @@ impl PaymentGateway for SimGateway {
             }
             let answer = self.call_provider(PaymentStep::Refund, call).await;
             match self.provider.entries().get(&id) {
-                Some(entry) if answer != GatewayAnswer::Unknown => {
-                    entry.payment.with_record(call, answer)
-                }
+                Some(entry) if answer != GatewayAnswer::Unknown => entry.payment.with_record(call, answer),
                 _ => (answer, None),
             }
         })
     }
 
-    fn current_dispute<'a>(
-        &'a self,
-        notice: &'a DisputeNotice,
-    ) -> BoxFuture<'a, Result<payments::Dispute, String>> {
+    fn current_dispute<'a>(&'a self, notice: &'a DisputeNotice) -> BoxFuture<'a, Result<payments::Dispute, String>> {
         let entries = self.provider.entries();
-        let found = entries
-            .get(notice.reference.as_str())
-            .and_then(|it| it.dispute());
+        let found = entries.get(notice.reference.as_str()).and_then(|it| it.dispute());
         let found = found.map(|dispute| payments::Dispute {
             status: dispute.status,
             amount: Money(dispute.amount),
@@ -131,11 +120,7 @@ impl PaymentGateway for SimGateway {
         Box::pin(std::future::ready(found))
     }
 
-    fn read_payment<'a>(
-        &'a self,
-        _: &'a str,
-        reference: &'a str,
-    ) -> BoxFuture<'a, Result<PaymentReading, String>> {
+    fn read_payment<'a>(&'a self, _: &'a str, reference: &'a str) -> BoxFuture<'a, Result<PaymentReading, String>> {
         self.ask(move || {
             let mut entries = self.provider.entries();
             let entry = entries.get_mut(reference).ok_or("no such payment")?;
@@ -144,10 +129,7 @@ impl PaymentGateway for SimGateway {
         })
     }
 
-    fn origin_of<'a>(
-        &'a self,
-        reference: &'a str,
-    ) -> BoxFuture<'a, Result<Option<PaymentOrigin>, String>> {
+    fn origin_of<'a>(&'a self, reference: &'a str) -> BoxFuture<'a, Result<Option<PaymentOrigin>, String>> {
         self.ask(move || {
             let entries = self.provider.entries();
             Ok(entries.get(reference).map(|it| PaymentOrigin {
@@ -179,18 +161,11 @@ impl PaymentGateway for SimGateway {
         read_sandbox_webhook(&[secret.as_bytes().to_vec()], request).map(|it| vec![it])
     }
 
-    fn list<'a>(
-        &'a self,
-        _: Timestamp,
-        after: Option<&'a str>,
-    ) -> BoxFuture<'a, Result<PaymentPage, String>> {
+    fn list<'a>(&'a self, _: Timestamp, after: Option<&'a str>) -> BoxFuture<'a, Result<PaymentPage, String>> {
         self.ask(move || Ok(self.provider.page(after)))
     }
 
-    fn list_failed_refunds<'a>(
-        &'a self,
-        _: Option<&'a str>,
-    ) -> BoxFuture<'a, Result<FailurePage, String>> {
+    fn list_failed_refunds<'a>(&'a self, _: Option<&'a str>) -> BoxFuture<'a, Result<FailurePage, String>> {
         self.ask(|| Ok(self.provider.failures()))
     }
 

@@ -120,8 +120,7 @@ impl Provider {
             .filter(|it| it.payment.balance() > 1 && it.dispute().is_none())?;
         // A refund that was sent back proves that the debit was paid.
         let mut refunds = entry.payment.refunds.iter();
-        let bounces = refunds.all(|it| it.status != RefundState::Failed)
-            && self.banks.percent(BOUNCED_PERCENT);
+        let bounces = refunds.all(|it| it.status != RefundState::Failed) && self.banks.percent(BOUNCED_PERCENT);
         let is_part = !bounces && self.banks.percent(PART_PERCENT);
         let action = BankAction::Dispute {
             amount: is_part.then(|| self.banks.between(1, entry.payment.balance() - 1)),
@@ -135,12 +134,11 @@ impl Provider {
     fn act_as_bank(&self, entry: &mut Entry, action: &BankAction) {
         entry.payment.apply(action);
         let (payment, dispute) = (&entry.payment, entry.dispute());
-        self.fault_counts
-            .count(match (action, dispute.map(|it| it.status)) {
-                (BankAction::WinDispute { .. }, _) => "34 a dispute is won",
-                (_, Some(DisputeStatus::Bounced)) => "34 a debit bounces",
-                _ => "34 a payment is charged back",
-            });
+        self.fault_counts.count(match (action, dispute.map(|it| it.status)) {
+            (BankAction::WinDispute { .. }, _) => "34 a dispute is won",
+            (_, Some(DisputeStatus::Bounced)) => "34 a debit bounces",
+            _ => "34 a payment is charged back",
+        });
         self.send(Webhook {
             payment_key: payment.key.clone(),
             dispute,

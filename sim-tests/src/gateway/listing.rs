@@ -70,9 +70,7 @@ impl Provider {
         let rest = all.iter().filter(|(it, _)| Some(it.as_str()) > after);
         let listed = rest.map(|(_, entry)| entry.listed());
         let payments: Vec<_> = listed.take(PAGE).collect();
-        let next = payments
-            .get(PAGE - 1)
-            .map(|last| last.reference.to_string());
+        let next = payments.get(PAGE - 1).map(|last| last.reference.to_string());
         PaymentPage {
             payments,
             next,

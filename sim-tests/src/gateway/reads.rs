@@ -54,8 +54,7 @@ impl Reads {
         // A call without a read has no excuse.
         let is_deducted = refunds.any(|(_, later)| {
             let known = self.known_to_calls.get(&later.key);
-            later.status != RefundState::Failed
-                && known.is_some_and(|count| count.is_none_or(|count| count > index))
+            later.status != RefundState::Failed && known.is_some_and(|count| count.is_none_or(|count| count > index))
         });
         let returned = match by_hand.status {
             RefundState::Failed => 0,

@@ -88,10 +88,7 @@ impl Provider {
         let dispute = entry.dispute().map(|it| it.status);
         let refunds = entry.payment.refunds.iter();
         let failed = refunds.filter(|it| it.status == RefundState::Failed);
-        if self.is_healed()
-            || dispute == Some(DisputeStatus::Bounced)
-            || failed.count() >= SENT_BACK_MAX
-        {
+        if self.is_healed() || dispute == Some(DisputeStatus::Bounced) || failed.count() >= SENT_BACK_MAX {
             return false;
         }
         self.fault_counts.count("34 a bank sends a refund back");
@@ -135,8 +132,7 @@ impl Provider {
             amount: is_part.then_some(1),
             ..RefundRequest::default()
         };
-        self.fault_counts
-            .count("34 people return money at the provider");
+        self.fault_counts.count("34 people return money at the provider");
         let made = entry.observe(|payment| payment.refund(request).map(drop));
         made.expect("it is captured and not disputed");
         self.send(Webhook::of_refund(&entry.payment, DASHBOARD_KEY));

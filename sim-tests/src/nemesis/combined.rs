@@ -49,11 +49,7 @@ pub(super) async fn unsynced(world: &World, node: usize, file: FileKind, for_ms:
 
 /// A new leader is elected by votes that are not synced, if such votes count. Then its voters lose power and
 /// meet the old leader, which does not know of the election.
-pub(super) async fn power_cut_after_votes(
-    world: &Arc<World>,
-    group: u32,
-    down_ms: u64,
-) -> Option<()> {
+pub(super) async fn power_cut_after_votes(world: &Arc<World>, group: u32, down_ms: u64) -> Option<()> {
     let old = running(world, Target::Leader(group))?;
     let members = world.members();
     let quorum = members.len() / 2 + 1;
@@ -87,8 +83,7 @@ pub(super) async fn power_cut_after_votes(
         }
         world.unstall(*voter);
     }
-    away.iter()
-        .for_each(|links| world.connectivity.restore(links));
+    away.iter().for_each(|links| world.connectivity.restore(links));
     pause(down_ms).await;
     voters.iter().for_each(|voter| world.restart(*voter));
     pause(APART_MS).await;
@@ -109,11 +104,7 @@ fn status(world: &World, node: usize, group: u32) -> Option<GroupStatus> {
 /// A disconnected leader appends an entry that is never committed. The first entry of its successor has the same
 /// index, and so has the end of a snapshot. The old leader returns, installs the snapshot in place of its own
 /// entry, and loses power before a sync of its log.
-pub(super) async fn power_cut_after_install(
-    world: &Arc<World>,
-    group: u32,
-    down_ms: u64,
-) -> Option<()> {
+pub(super) async fn power_cut_after_install(world: &Arc<World>, group: u32, down_ms: u64) -> Option<()> {
     let old = running(world, Target::Leader(group))?;
     let alone = world.links_of(old, true, true);
     world.connectivity.cut(&alone);
@@ -136,9 +127,7 @@ pub(super) async fn power_cut_after_install(
     }
     // The term is durable now. A sync for another group would cover the truncation as well.
     world.stall(old, Some(FileKind::Log), 60_000);
-    let applied = world
-        .running_node(old)
-        .and_then(|old| old.node.applied(group));
+    let applied = world.running_node(old).and_then(|old| old.node.applied(group));
     if let Some(mut applied) = applied {
         let installed = applied.until(|at| at.term > disconnected.term);
         let installed = tokio::time::timeout(Duration::from_millis(CATCH_UP_MS), installed).await;
@@ -210,13 +199,7 @@ pub(super) async fn elect_wrong_clock(
 }
 
 /// A node whose clock is ahead leads a group, stamps entries, and then transfers its leadership.
-pub(super) async fn lead_ahead(
-    world: &World,
-    group: u32,
-    node: usize,
-    by_ms: u64,
-    for_ms: u64,
-) -> Option<()> {
+pub(super) async fn lead_ahead(world: &World, group: u32, node: usize, by_ms: u64, for_ms: u64) -> Option<()> {
     world.shift_clock(node, by_ms as i64);
     if transfer_leadership(world, group, node).await.is_some() {
         world.count("24 a node whose clock is ahead leads");

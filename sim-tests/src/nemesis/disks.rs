@@ -20,13 +20,7 @@ pub struct Damage {
 }
 
 /// The process dies but not the machine, so its disk keeps all synced data except what this fault damages.
-pub async fn corrupt(
-    world: &World,
-    history: &History,
-    node: Target,
-    damage: Damage,
-    down_ms: u64,
-) -> Option<()> {
+pub async fn corrupt(world: &World, history: &History, node: Target, damage: Damage, down_ms: u64) -> Option<()> {
     let node = running(world, node).filter(|node| world.may_lose(*node))?;
     world.kill(node, false);
     let Damage {
@@ -62,13 +56,7 @@ pub async fn sync_error(world: &World, node: Target, power_after_ms: Option<u64>
     Some(())
 }
 
-pub async fn unsynced(
-    world: &World,
-    node: Target,
-    file: FileKind,
-    for_ms: u64,
-    down_ms: u64,
-) -> Option<()> {
+pub async fn unsynced(world: &World, node: Target, file: FileKind, for_ms: u64, down_ms: u64) -> Option<()> {
     let node = running(world, node)?;
     world.count("16 power fails after a while without a sync");
     combined::unsynced(world, node, file, for_ms).await;

@@ -12,12 +12,7 @@ use crate::world::connectivity::Link;
 use crate::world::faults::Rates;
 
 /// Changes the rates of lost, late and repeated frames for a while.
-async fn rates(
-    world: &World,
-    for_ms: u64,
-    begin: impl FnOnce(&mut Rates),
-    end: impl FnOnce(&mut Rates),
-) -> Option<()> {
+async fn rates(world: &World, for_ms: u64, begin: impl FnOnce(&mut Rates), end: impl FnOnce(&mut Rates)) -> Option<()> {
     world.faults.change(begin);
     pause(for_ms).await;
     world.faults.change(end);
@@ -72,11 +67,7 @@ pub async fn block_services(world: &World, node: Target, for_ms: u64) -> Option<
     let node = known(world, node)?;
     world.count("8 a node reaches no external service");
     let blocked = [(node, Service::Payments), (node, Service::Mail)];
-    let end = |rates: &mut Rates| {
-        blocked
-            .iter()
-            .for_each(|it| forget(&mut rates.no_way_out, it))
-    };
+    let end = |rates: &mut Rates| blocked.iter().for_each(|it| forget(&mut rates.no_way_out, it));
     rates(world, for_ms, |rates| rates.no_way_out.extend(blocked), end).await
 }
 
@@ -92,8 +83,7 @@ pub async fn bridge(world: &World, node: Target, for_ms: u64) -> Option<()> {
 pub async fn ring(world: &World, for_ms: u64) -> Option<()> {
     world.count("9 a ring");
     let ring = world.members();
-    let apart =
-        |a: usize, b: usize| !matches!(a.abs_diff(b), 0 | 1) && a.abs_diff(b) + 1 != ring.len();
+    let apart = |a: usize, b: usize| !matches!(a.abs_diff(b), 0 | 1) && a.abs_diff(b) + 1 != ring.len();
     let mut links = Vec::new();
     for (a, from) in ring.iter().enumerate() {
         let far = ring.iter().enumerate().filter(|(b, _)| apart(a, *b));
@@ -131,10 +121,7 @@ pub async fn flap(world: &World, link: Link, times: u64, every_ms: u64) -> Optio
 pub async fn lossy(world: &World, link: Link, percent: u64, for_ms: u64) -> Option<()> {
     let lossy = ((link.0 as u64 + 1, link.1 as u64 + 1), percent);
     let begin = |rates: &mut Rates| rates.lossy.push(lossy);
-    rates(world, for_ms, begin, |rates| {
-        forget(&mut rates.lossy, &lossy)
-    })
-    .await
+    rates(world, for_ms, begin, |rates| forget(&mut rates.lossy, &lossy)).await
 }
 
 pub async fn repeat(world: &World, percent: u64, late_ms: u64, for_ms: u64) -> Option<()> {
@@ -147,12 +134,7 @@ pub async fn delay(world: &World, percent: u64, late_ms: u64, for_ms: u64) -> Op
     rates(world, for_ms, begin, |rates| rates.delayed = (0, 0)).await
 }
 
-pub async fn repeat_forwarded(
-    world: &World,
-    percent: u64,
-    late_ms: u64,
-    for_ms: u64,
-) -> Option<()> {
+pub async fn repeat_forwarded(world: &World, percent: u64, late_ms: u64, for_ms: u64) -> Option<()> {
     let begin = |rates: &mut Rates| rates.repeated_forwarded = (percent, late_ms);
     rates(world, for_ms, begin, |rates| {
         rates.repeated_forwarded = (0, 0);
@@ -165,19 +147,12 @@ pub async fn lose_replies(world: &World, percent: u64, for_ms: u64) -> Option<()
         .faults
         .change(|rates| std::mem::replace(&mut rates.lost_reply_percent, percent));
     pause(for_ms).await;
-    world
-        .faults
-        .change(|rates| rates.lost_reply_percent = before);
+    world.faults.change(|rates| rates.lost_reply_percent = before);
     Some(())
 }
 
 /// Commands to the leaders of two groups are lost, of the second one `later_ms` after the first.
-pub async fn lose_forwarded(
-    world: &World,
-    groups: [u32; 2],
-    for_ms: u64,
-    later_ms: u64,
-) -> Option<()> {
+pub async fn lose_forwarded(world: &World, groups: [u32; 2], for_ms: u64, later_ms: u64) -> Option<()> {
     world.count("12 commands to a leader are lost for long");
     let lose = |group: u32, after_ms| async move {
         pause(after_ms).await;

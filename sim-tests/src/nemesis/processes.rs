@@ -129,12 +129,7 @@ pub fn replace(world: &World, node: Target) -> Option<()> {
     Some(())
 }
 
-pub async fn move_leader(
-    world: &Arc<World>,
-    history: &History,
-    group: u32,
-    to: usize,
-) -> Option<()> {
+pub async fn move_leader(world: &Arc<World>, history: &History, group: u32, to: usize) -> Option<()> {
     let leader = running(world, Target::Leader(group)).filter(|leader| *leader != to)?;
     let leader = world.running_node(leader)?;
     let node = leader.node.clone();

@@ -21,11 +21,7 @@ pub const PASS_TYPE: &str = "pass.example.simulated";
 
 pub fn keys() -> Arc<WalletKeys> {
     const KEY: &str = include_str!("pass.key");
-    let apple = PassCertificate::read(
-        include_bytes!("pass.pem"),
-        KEY.as_bytes(),
-        include_bytes!("issuer.pem"),
-    );
+    let apple = PassCertificate::read(include_bytes!("pass.pem"), KEY.as_bytes(), include_bytes!("issuer.pem"));
     let account = json!({
         "type": "service_account", "client_email": "simulated@example.org", "private_key_id": "1", "private_key": KEY,
     });

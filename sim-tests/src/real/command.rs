@@ -71,10 +71,7 @@ pub fn main() -> ExitCode {
     match runtime.block_on(run(&options, &say)) {
         Ok(verdict) => report(&options, &verdict),
         Err(error) => {
-            println!(
-                "no verdict: {error}\neverything is left in {}",
-                dir.display()
-            );
+            println!("no verdict: {error}\neverything is left in {}", dir.display());
             ExitCode::from(2)
         }
     }

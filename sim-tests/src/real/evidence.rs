@@ -54,9 +54,7 @@ pub async fn collect(sources: &EvidenceSources<'_>, sales: &[Sale]) -> Result<Ev
     }
     for (shard, replicas) in &digests {
         if replicas.len() != admins.len() || replicas.iter().any(|(at, _)| *at != replicas[0].0) {
-            return Err(format!(
-                "replicas of shard {shard} are at different indexes"
-            ));
+            return Err(format!("replicas of shard {shard} are at different indexes"));
         }
     }
     let is_side_event = |event: Uuid| {
@@ -67,14 +65,9 @@ pub async fn collect(sources: &EvidenceSources<'_>, sales: &[Sale]) -> Result<Ev
     for shard in 1..=SHARDS {
         let mut own: Option<VerificationView> = None;
         for admin in admins {
-            let view: VerificationView =
-                get(*admin, &format!("/admin/audit?group={shard}")).await?;
+            let view: VerificationView = get(*admin, &format!("/admin/audit?group={shard}")).await?;
             quiet(shard, &view, is_side_event)?;
-            broken.extend(
-                view.broken
-                    .iter()
-                    .map(|what| format!("shard {shard}: {what}")),
-            );
+            broken.extend(view.broken.iter().map(|what| format!("shard {shard}: {what}")));
             own.get_or_insert(view);
         }
         let mut own = own.ok_or("no node was asked")?;
@@ -104,9 +97,7 @@ pub async fn collect(sources: &EvidenceSources<'_>, sales: &[Sale]) -> Result<Ev
         payments: payments.iter().map(payment).collect::<Result<_, _>>()?,
         capacity: sales
             .iter()
-            .map(|sale| {
-                sale.event.capacity + sale.event.other_capacity + sale.event.published.capacity()
-            })
+            .map(|sale| sale.event.capacity + sale.event.other_capacity + sale.event.published.capacity())
             .sum(),
         may_be_cancelled: sales.iter().flat_map(cancellations).collect(),
         ..Evidence::default()
@@ -124,9 +115,9 @@ async fn led(admins: &[SocketAddr]) -> Result<(), String> {
     }
     for group in &groups {
         let number = group.group;
-        let leader = groups.iter().find(|other| {
-            (other.group, other.term) == (number, group.term) && other.role == "leader"
-        });
+        let leader = groups
+            .iter()
+            .find(|other| (other.group, other.term) == (number, group.term) && other.role == "leader");
         let leader = leader.ok_or_else(|| format!("group {number} has no leader"))?;
         if group.applied != leader.last_log {
             return Err(format!("group {number} has not applied everything"));
@@ -137,11 +128,7 @@ async fn led(admins: &[SocketAddr]) -> Result<(), String> {
 
 /// Whether no order of a shard is in progress and no seat is held, except at events with long holds. [`Ledgers::quiet`] checks the
 /// deadlines of those.
-fn quiet(
-    shard: u16,
-    view: &VerificationView,
-    has_long_holds: impl Fn(Uuid) -> bool,
-) -> Result<(), String> {
+fn quiet(shard: u16, view: &VerificationView, has_long_holds: impl Fn(Uuid) -> bool) -> Result<(), String> {
     if view.owed > 0 {
         return Err(format!("shard {shard} still owes messages or payments"));
     }
@@ -152,9 +139,7 @@ fn quiet(
     if let Some(order) = view.orders.iter().find(|order| !is_settled(order)) {
         return Err(format!("order {} is {}", order.order_id, order.phase));
     }
-    let held = |section: &&SectionView| {
-        section.pinned > 0 || (section.held > 0 && !has_long_holds(section.event_id))
-    };
+    let held = |section: &&SectionView| section.pinned > 0 || (section.held > 0 && !has_long_holds(section.event_id));
     match view.sections.iter().find(held) {
         Some(section) => Err(format!(
             "section {} of {} has {} held and {} pinned",
@@ -171,8 +156,8 @@ async fn get<T: serde::de::DeserializeOwned>(admin: SocketAddr, path: &str) -> R
 
 /// Converts a line of the provider's ledger.
 fn payment(entry: &Entry) -> Result<Payment, String> {
-    let state = ProviderState::parse(&entry.status)
-        .ok_or_else(|| format!("payment {} is {:?}", entry.id, entry.status))?;
+    let state =
+        ProviderState::parse(&entry.status).ok_or_else(|| format!("payment {} is {:?}", entry.id, entry.status))?;
     // Number of times the whole amount was moved; a partial amount counts as one.
     let times = |moved: u64| moved.div_ceil(entry.amount.max(1));
     Ok(Payment {

@@ -113,8 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cancelled_hold_may_be_denied_afterwards_unless_another_client_requested_the_cancellation()
-    {
+    fn a_cancelled_hold_may_be_denied_afterwards_unless_another_client_requested_the_cancellation() {
         let cancel = |who: &str, at| {
             let reply = Reply::Unknown;
             asked(who, "DELETE", "/api/v1/orders/a/hold", at, reply)

@@ -139,9 +139,7 @@ impl Endpoint for SaleEndpoint {
         let is_sale_request = path.ends_with("/reserve") || path.ends_with("/pay");
         match &answer {
             None => _ = self.endpoints.unknown.fetch_add(1, Ordering::Relaxed),
-            Some(Answer {
-                status: 200 | 201, ..
-            }) if is_sale_request && request.method() == Method::POST => {
+            Some(Answer { status: 200 | 201, .. }) if is_sale_request && request.method() == Method::POST => {
                 self.endpoints.successes.fetch_add(1, Ordering::Relaxed);
             }
             Some(_) => {}

@@ -37,9 +37,7 @@ impl Ledgers {
     pub fn quiet(&self) -> Result<(), String> {
         for (shard, ledger) in &self.0 {
             if !ledger.orders_of_cancelled_events(1).is_empty() {
-                return Err(format!(
-                    "shard {shard} has not ended the orders of a cancelled event"
-                ));
+                return Err(format!("shard {shard} has not ended the orders of a cancelled event"));
             }
             for leg in nothing_is_left_over::unsold(ledger) {
                 let home = self.0.get(&leg.order.home());
@@ -56,9 +54,7 @@ impl Ledgers {
         for ledger in self.0.values() {
             evidence.add_money(ledger);
             let declined = ledger.closed_orders().filter(|it| has_no_attempt_left(it));
-            evidence
-                .declined
-                .extend(declined.map(|it| text::id(it.id.0)));
+            evidence.declined.extend(declined.map(|it| text::id(it.id.0)));
             evidence.add_cancelled_events(ledger);
         }
     }

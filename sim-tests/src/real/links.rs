@@ -152,11 +152,7 @@ async fn accept(listener: TcpListener, node: SocketAddr, to: usize, shared: Arc<
 }
 
 /// Carries one connection until either end closes it or a fault breaks it.
-async fn forward(
-    dialler: TcpStream,
-    node: SocketAddr,
-    mut state: watch::Receiver<LinkState>,
-) -> io::Result<()> {
+async fn forward(dialler: TcpStream, node: SocketAddr, mut state: watch::Receiver<LinkState>) -> io::Result<()> {
     let broken = {
         let now = state.borrow_and_update();
         if now.refused {

@@ -87,9 +87,7 @@ impl TestCluster {
     /// Kills nodes at the same time.
     pub fn kill(&mut self, nodes: &[usize]) {
         self.cluster.kill_nodes(nodes);
-        nodes
-            .iter()
-            .for_each(|node| self.links.set_pid(*node, None));
+        nodes.iter().for_each(|node| self.links.set_pid(*node, None));
     }
 
     /// Starts a node on the data of its previous process.
@@ -105,8 +103,7 @@ impl TestCluster {
 
     fn boot(&mut self, node: usize, disk: String) -> Result<(), Error> {
         debug_assert!(disk.parse::<CacheMode>().is_ok(), "{disk}");
-        self.cluster
-            .start_node_with(node, &["--disk".to_owned(), disk])?;
+        self.cluster.start_node_with(node, &["--disk".to_owned(), disk])?;
         self.links.set_pid(node, self.cluster.nodes[node].pid());
         Ok(())
     }

@@ -106,8 +106,7 @@ impl Round {
             network_fault: random.percent(20).then(|| NetworkFault::draw(random)),
             stall: (!cut && random.percent(12)).then(|| Stall {
                 node: target(random),
-                for_ms: [random.between(100, 800), random.between(500, 5_000)]
-                    [random.below(2) as usize],
+                for_ms: [random.between(100, 800), random.between(500, 5_000)][random.below(2) as usize],
             }),
             after_ms: random.below(500),
             killed,
@@ -133,19 +132,14 @@ impl NetworkFault {
         let others = (0..NODES).filter(|other| *other != one);
         let links: Vec<_> = match random.below(3) {
             // One ordered pair.
-            0 => vec![(
-                one,
-                (one + 1 + random.below(NODES as u64 - 1) as usize) % NODES,
-            )],
+            0 => vec![(one, (one + 1 + random.below(NODES as u64 - 1) as usize) % NODES)],
             // Both directions between two nodes.
             1 => {
                 let other = (one + 1) % NODES;
                 vec![(one, other), (other, one)]
             }
             // All links of one node.
-            _ => others
-                .flat_map(|other| [(one, other), (other, one)])
-                .collect(),
+            _ => others.flat_map(|other| [(one, other), (other, one)]).collect(),
         };
         let kind = match random.below(6) {
             0 => Kind::Broken,

@@ -121,12 +121,7 @@ impl Run {
     }
 
     /// Carries out all rounds.
-    async fn run_rounds(
-        &mut self,
-        machine: &mut TestCluster,
-        plan: &[Round],
-        say: &dyn Fn(&str),
-    ) -> Result<(), Error> {
+    async fn run_rounds(&mut self, machine: &mut TestCluster, plan: &[Round], say: &dyn Fn(&str)) -> Result<(), Error> {
         self.await_success(0).await;
         for (number, round) in plan.iter().enumerate() {
             self.inject(machine, round).await?;
@@ -230,10 +225,7 @@ impl Run {
         match tokio::time::timeout(FINISH_WITHIN, selling).await {
             Ok(Ok(())) => {}
             Ok(Err(error)) => self.broken("buyers", error.to_string()),
-            Err(_) => self.broken(
-                "heals",
-                "buyers did not finish after the end of all faults".to_owned(),
-            ),
+            Err(_) => self.broken("heals", "buyers did not finish after the end of all faults".to_owned()),
         }
         self.check_holds();
         say("all buyers have finished; waiting until the cluster has settled");
@@ -272,9 +264,7 @@ impl Run {
     fn check_holds(&mut self) {
         let began_ms = self.endpoints.now_ms() - self.endpoints.elapsed().as_millis() as u64;
         let sales = self.sales.all();
-        let early = sales
-            .iter()
-            .flat_map(|sale| holds::check(&sale.history, began_ms));
+        let early = sales.iter().flat_map(|sale| holds::check(&sale.history, began_ms));
         let early: Vec<String> = early.collect();
         drop(sales);
         for found in early {
@@ -342,9 +332,9 @@ impl Run {
                 SuccessKind::Held => 0,
                 SuccessKind::Paid => 1,
                 SuccessKind::Cancelled => 2,
-                SuccessKind::RefundRequested
-                | SuccessKind::AmountRefundRequested
-                | SuccessKind::MoveRequested => continue,
+                SuccessKind::RefundRequested | SuccessKind::AmountRefundRequested | SuccessKind::MoveRequested => {
+                    continue;
+                }
             };
             self.verdict.successes[kind] += 1;
         }

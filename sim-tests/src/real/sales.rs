@@ -34,13 +34,10 @@ impl Sale {
     pub fn successes(&self) -> impl Iterator<Item = Success> {
         let event = self.event.event_id.replace('-', "");
         let name = move |seat: &String| format!("{event}/{seat}");
-        self.history
-            .successes()
-            .into_iter()
-            .map(move |success| Success {
-                seats: success.seats.iter().map(&name).collect(),
-                ..success
-            })
+        self.history.successes().into_iter().map(move |success| Success {
+            seats: success.seats.iter().map(&name).collect(),
+            ..success
+        })
     }
 }
 

@@ -74,18 +74,13 @@ impl UnassignedSeats {
     fn seat(&self, section: usize, random: &Stream) -> (u64, u64) {
         let mut left = self.left.lock().expect("no holder of the lock panics");
         // When the list is empty, seats are requested that have been assigned before.
-        left[section]
-            .pop()
-            .unwrap_or_else(|| (2, random.between(1, 6)))
+        left[section].pop().unwrap_or_else(|| (2, random.between(1, 6)))
     }
 }
 
 /// The numbered sections and their shards; `None` until a running node has the event.
 fn numbered_sections(world: &World, event: EventId) -> Option<Vec<(SectionNo, ShardId)>> {
-    let running = world
-        .members()
-        .into_iter()
-        .find_map(|node| world.running_node(node))?;
+    let running = world.members().into_iter().find_map(|node| world.running_node(node))?;
     running.replicas.catalogue.read(|catalogue, _, _| {
         let plan = &catalogue.event(event)?.plan;
         let all = plan.sections.iter().enumerate();
@@ -110,14 +105,7 @@ pub async fn buyer(
     number: u64,
 ) {
     let name = format!("buyer-{number}");
-    let client = Client::sign_in(
-        world.clone(),
-        history.clone(),
-        world.scenario.entropy,
-        &name,
-        "buyer",
-    )
-    .await;
+    let client = Client::sign_in(world.clone(), history.clone(), world.scenario.entropy, &name, "buyer").await;
     let person = base::identity::person_id(base::config::OWN_ISSUER, &name);
     let random = Stream::new(world.scenario.seed, &format!("plans of {name}"));
     client.pause(5_000, 8_000).await;
@@ -132,19 +120,9 @@ pub async fn buyer(
             && let Some(last) = seats.last_mut()
         {
             // Blocked or contested.
-            last.1 = (
-                1,
-                if random.percent(60) {
-                    1
-                } else {
-                    random.between(2, 6)
-                },
-            );
+            last.1 = (1, if random.percent(60) { 1 } else { random.between(2, 6) });
         }
-        history.note(&format!(
-            "{name} plans {:?} {:?}",
-            plan.behaviour, plan.crashes
-        ));
+        history.note(&format!("{name} plans {:?} {:?}", plan.behaviour, plan.crashes));
         world.injector.plan(person, plan.crashes.clone());
         let order_in_progress = OrderInProgress {
             client: &client,
@@ -171,10 +149,7 @@ async fn propose(client: &Client<World>, shard: ShardId, command: &Command) -> O
     let request = Request::post(format!("{PROPOSE}/{}", shard.0))
         .body(proto::encode_command(command))
         .expect("a well formed request");
-    let answer = client
-        .endpoint()
-        .exchange(client.random().next(), request)
-        .await?;
+    let answer = client.endpoint().exchange(client.random().next(), request).await?;
     (answer.status == 200)
         .then(|| proto::decode_outcome(&answer.body).ok())
         .flatten()
@@ -201,8 +176,7 @@ impl OrderInProgress<'_> {
             .call_until_final(20, "POST", path, Some(&self.key), &body)
             .await;
         let Reply::Answered(201, answer) = &reply else {
-            self.history
-                .note(&format!("{} reserve: {}", self.key, reply.code()));
+            self.history.note(&format!("{} reserve: {}", self.key, reply.code()));
             return None;
         };
         let success = read_success(SuccessKind::Held, answer);
@@ -221,9 +195,7 @@ impl OrderInProgress<'_> {
         let world = self.client.endpoint();
         let event = event_id(self.event);
         let number = (buyer.0 % unassigned.sections.len() as u128) as usize;
-        let home = self
-            .claim_home(buyer, unassigned.sections[number].1)
-            .await?;
+        let home = self.claim_home(buyer, unassigned.sections[number].1).await?;
         let id = u128::from(Stream::new(world.scenario.seed, &self.key).next());
         let order = OrderId::new(home, id << 64 | id);
         let leg = |(section, (row, seat)): &(usize, (u64, u64))| {
@@ -271,19 +243,9 @@ impl OrderInProgress<'_> {
     }
 
     async fn claim_home(&self, buyer: BuyerId, wanted: ShardId) -> Option<ShardId> {
-        let (world, event, person) = (
-            self.client.endpoint(),
-            event_id(self.event),
-            Claimant::Person(buyer),
-        );
-        let running = world
-            .members()
-            .into_iter()
-            .find_map(|node| world.running_node(node))?;
-        let record = running
-            .replicas
-            .catalogue
-            .read(|it, _, _| it.event(event).cloned())?;
+        let (world, event, person) = (self.client.endpoint(), event_id(self.event), Claimant::Person(buyer));
+        let running = world.members().into_iter().find_map(|node| world.running_node(node))?;
+        let record = running.replicas.catalogue.read(|it, _, _| it.event(event).cloned())?;
         drop(running);
         if let Some(home) = fixed_home(&record.plan, person) {
             return Some(home);
@@ -331,10 +293,7 @@ impl OrderInProgress<'_> {
         let path = format!("/api/v1/orders/{}/pay", order.order);
         let body = json!({"payment_method": method});
         for _ in 0..40 {
-            let reply = self
-                .client
-                .call_until_final(10, "POST", &path, None, &body)
-                .await;
+            let reply = self.client.call_until_final(10, "POST", &path, None, &body).await;
             match (&reply, reply.code().as_str()) {
                 (Reply::Answered(200, answer), _) => {
                     self.history.success(self.paid(order, answer).await);
@@ -349,8 +308,7 @@ impl OrderInProgress<'_> {
                 }
             }
         }
-        self.history
-            .note(&format!("{} pay: still in doubt", self.key));
+        self.history.note(&format!("{} pay: still in doubt", self.key));
     }
 
     async fn paid(&self, order: &Success, answer: &Value) -> Success {
@@ -365,10 +323,7 @@ impl OrderInProgress<'_> {
             // The buyer has not been told what they hold, and a replica that has just started may return an
             // older state.
             let path = format!("/api/v1/orders/{}?consistency=linearizable", order.order);
-            let reply = self
-                .client
-                .call_until_final(40, "GET", &path, None, &Value::Null)
-                .await;
+            let reply = self.client.call_until_final(40, "GET", &path, None, &Value::Null).await;
             if let Reply::Answered(200, answer) = &reply {
                 let read = read_success(SuccessKind::Paid, answer);
                 (success.seats, success.amount) = (read.seats, read.amount);
@@ -389,8 +344,7 @@ impl OrderInProgress<'_> {
                 ..order.clone()
             });
         } else {
-            self.history
-                .note(&format!("{} cancel: {}", self.key, reply.code()));
+            self.history.note(&format!("{} cancel: {}", self.key, reply.code()));
         }
     }
 }

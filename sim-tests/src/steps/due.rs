@@ -9,13 +9,7 @@ use ledger::{Ledger, LegKey, OrderId, ShardId, Timestamp};
 use super::step::Step;
 
 /// Whether a tick at `now` carries out this step for the order.
-pub(crate) fn is_due(
-    ledger: &Ledger,
-    id: OrderId,
-    legs: usize,
-    step: Step,
-    now: Timestamp,
-) -> bool {
+pub(crate) fn is_due(ledger: &Ledger, id: OrderId, legs: usize, step: Step, now: Timestamp) -> bool {
     match step {
         Step::Expire | Step::Drive => ledger.order(id).is_some_and(|order| {
             let over = now >= order.until;
@@ -29,9 +23,7 @@ pub(crate) fn is_due(
         }),
         Step::ExpireLeg => (0..legs).any(|number| {
             let leg = ledger.seats().leg(leg_key(id, number));
-            leg.is_some_and(|leg| {
-                leg.home_is_elsewhere && leg.state == LegState::Held && now >= leg.until
-            })
+            leg.is_some_and(|leg| leg.home_is_elsewhere && leg.state == LegState::Held && now >= leg.until)
         }),
         _ => false,
     }
@@ -46,9 +38,10 @@ pub(crate) fn was_swept(ledger: &Ledger, id: OrderId, legs: &[ShardId], step: St
         Step::Drive => ledger
             .order(id)
             .is_some_and(|order| order.state() == OrderState::Opening { driven: true }),
-        Step::ExpireLeg => legs.iter().enumerate().any(|(number, shard)| {
-            *shard == ledger.shard() && ledger.seats().leg(leg_key(id, number)).is_none()
-        }),
+        Step::ExpireLeg => legs
+            .iter()
+            .enumerate()
+            .any(|(number, shard)| *shard == ledger.shard() && ledger.seats().leg(leg_key(id, number)).is_none()),
         _ => false,
     }
 }

@@ -20,13 +20,7 @@ pub struct MessageLog {
 
 impl MessageLog {
     /// Records a delivery. Returns its messages by order.
-    pub fn deliver(
-        &mut self,
-        from: u32,
-        to: u32,
-        first: u64,
-        messages: &[Message],
-    ) -> Vec<(OrderId, MessageKind)> {
+    pub fn deliver(&mut self, from: u32, to: u32, first: u64, messages: &[Message]) -> Vec<(OrderId, MessageKind)> {
         let pending = self.unacknowledged.entry((from, to)).or_default();
         let mut delivered = Vec::new();
         for (number, message) in (first..).zip(messages) {

@@ -19,12 +19,7 @@ pub struct MessageSteps {
 
 impl MessageSteps {
     /// The steps in a command of `shard`, each with the shard on its other side.
-    pub fn steps_of(
-        &mut self,
-        shard: ShardId,
-        command: &Command,
-        is_deferred: bool,
-    ) -> Vec<(Step, ShardId)> {
+    pub fn steps_of(&mut self, shard: ShardId, command: &Command, is_deferred: bool) -> Vec<(Step, ShardId)> {
         match command {
             _ if is_deferred => vec![(Step::Message("Transaction", "Begin"), shard)],
             Command::ClaimHomes { claims, .. } => claims
@@ -34,19 +29,10 @@ impl MessageSteps {
             Command::JoinWithCodes { .. } => vec![(Step::Message("Code", "Bind"), shard)],
             Command::RecordBallotMails { .. } => vec![(Step::Message("Ballot", "Mails"), shard)],
             Command::Acknowledge { to, through } => {
-                let has_any = self
-                    .latest
-                    .get(&(shard, *to))
-                    .is_some_and(|latest| latest >= through);
-                Vec::from_iter(
-                    has_any.then_some((Step::Message("Transaction", "Acknowledge"), *to)),
-                )
+                let has_any = self.latest.get(&(shard, *to)).is_some_and(|latest| latest >= through);
+                Vec::from_iter(has_any.then_some((Step::Message("Transaction", "Acknowledge"), *to)))
             }
-            Command::Deliver {
-                from,
-                first,
-                messages,
-            } => {
+            Command::Deliver { from, first, messages } => {
                 let mut steps = Vec::new();
                 for (number, message) in (*first..).zip(messages) {
                     for step in self.delivered(*from, shard, message) {

@@ -42,11 +42,7 @@ impl PlannedCrash {
         let applied = step.shows_when_applied() || random.percent(50);
         Self {
             step,
-            moment: if applied {
-                Moment::Applied
-            } else {
-                Moment::Appended
-            },
+            moment: if applied { Moment::Applied } else { Moment::Appended },
             side: if random.percent(70) {
                 CrashedSide::StepShard
             } else {

@@ -169,10 +169,7 @@ impl Step {
             Command::CloseOrder { order, .. } => (*order, Self::Close),
             Command::StartPayment { order, .. } => (*order, Self::StartPayment),
             Command::RecordPayment {
-                order,
-                step,
-                result,
-                ..
+                order, step, result, ..
             } => {
                 let step = match (step, result) {
                     (PaymentStep::Authorize, PaymentResult::Done { .. }) => Self::Commit,

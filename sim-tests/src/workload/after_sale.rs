@@ -24,9 +24,7 @@ impl<D: Endpoint> BuyerClient<D> {
             "tickets": [{"ticket_id": ticket, "seat_id": to}], "price": {"amount": 0}, "method": "cash",
         });
         let check = format!("{path}?check=true");
-        let checked = organizer
-            .call_until_final(TRIES, "POST", &check, None, &request)
-            .await;
+        let checked = organizer.call_until_final(TRIES, "POST", &check, None, &request).await;
         let Reply::Answered(200, prices) = checked else {
             return self.note(&format!("move {}: {}", order.order, checked.code()));
         };
@@ -36,9 +34,7 @@ impl<D: Endpoint> BuyerClient<D> {
             ..order.clone()
         });
         for _ in 0..2 {
-            let moved = organizer
-                .call_until_final(TRIES, "POST", &path, None, &request)
-                .await;
+            let moved = organizer.call_until_final(TRIES, "POST", &path, None, &request).await;
             self.note(&format!("move {} to {to}: {}", order.order, moved.code()));
         }
         self.reread(order).await;
@@ -69,17 +65,14 @@ impl<D: Endpoint> BuyerClient<D> {
             ..order.clone()
         });
         let credit = shown["refund_credit"]["amount"].as_u64().unwrap_or(0);
-        let request = json!({"ticket_ids": [ticket], "refund": {"amount": refund}, "refund_credit": {"amount": credit}});
+        let request =
+            json!({"ticket_ids": [ticket], "refund": {"amount": refund}, "refund_credit": {"amount": credit}});
         for _ in 0..2 {
             let returned = self
                 .client
                 .call_until_final(TRIES, "POST", "/api/v1/returns", None, &request)
                 .await;
-            self.note(&format!(
-                "a ticket of {} is returned: {}",
-                order.order,
-                returned.code()
-            ));
+            self.note(&format!("a ticket of {} is returned: {}", order.order, returned.code()));
         }
         self.reread(order).await;
         self.get("/api/v1/credit").await;
@@ -91,11 +84,7 @@ impl<D: Endpoint> BuyerClient<D> {
         let wanted = self.wanted(&SeatRequest::Best(1), &self.pass);
         let here = self.reserve(key, &wanted).await;
         let elsewhere = self.reserve_with_code(key).await;
-        join(
-            self.use_credit(here.as_ref()),
-            self.use_credit(elsewhere.as_ref()),
-        )
-        .await;
+        join(self.use_credit(here.as_ref()), self.use_credit(elsewhere.as_ref())).await;
         if let Some(order) = elsewhere {
             self.cancel(&order).await;
         }
@@ -109,14 +98,8 @@ impl<D: Endpoint> BuyerClient<D> {
         let Some(order) = order else {
             return;
         };
-        let (path, spend) = (
-            format!("/api/v1/orders/{}/credit", order.order),
-            json!({"spend": true}),
-        );
-        let spent = self
-            .client
-            .call_until_final(TRIES, "POST", &path, None, &spend)
-            .await;
+        let (path, spend) = (format!("/api/v1/orders/{}/credit", order.order), json!({"spend": true}));
+        let spent = self.client.call_until_final(TRIES, "POST", &path, None, &spend).await;
         self.note(&format!("credit for {}: {}", order.order, spent.code()));
     }
 

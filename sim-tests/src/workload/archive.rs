@@ -31,14 +31,8 @@ pub struct OrderAnswers {
 
 impl<D: Endpoint> PastEvent<D> {
     /// Creates the event, in one shard or in two.
-    pub async fn create(
-        endpoint: Arc<D>,
-        history: Arc<History>,
-        main: &EventOnSale,
-        entropy: u64,
-    ) -> Self {
-        let sign_in =
-            |name, role| Client::sign_in(endpoint.clone(), history.clone(), !entropy, name, role);
+    pub async fn create(endpoint: Arc<D>, history: Arc<History>, main: &EventOnSale, entropy: u64) -> Self {
+        let sign_in = |name, role| Client::sign_in(endpoint.clone(), history.clone(), !entropy, name, role);
         let organizer = sign_in("organizer", "organizer").await;
         let client = sign_in("nostalgic", "buyer").await;
         let section = |name| json!({"name": name, "capacity": SECTION_CAPACITY, "price": 700});
@@ -53,28 +47,21 @@ impl<D: Endpoint> PastEvent<D> {
             "sections": SECTIONS.map(section),
         });
         let id = create(&organizer, "the-last-night", &event).await;
-        main.published
-            .add(&id, SECTIONS.len() as u64 * SECTION_CAPACITY);
+        main.published.add(&id, SECTIONS.len() as u64 * SECTION_CAPACITY);
         let buyer = BuyerClient {
             client,
             event: main.clone(),
             entropy,
             pass: String::new(),
         };
-        Self {
-            id,
-            organizer,
-            buyer,
-        }
+        Self { id, organizer, buyer }
     }
 
     /// Reserves a ticket of each section.
     pub async fn reserve(&self, number: u64) -> Option<Success> {
         let places = SECTIONS.map(|section| json!({"section": section, "count": 1}));
         let wanted = json!({"event_id": self.id, "general_admission": places});
-        self.buyer
-            .reserve(&format!("last night {number}"), &wanted)
-            .await
+        self.buyer.reserve(&format!("last night {number}"), &wanted).await
     }
 
     /// Pays, and enters with one of the tickets.
@@ -86,8 +73,7 @@ impl<D: Endpoint> PastEvent<D> {
     }
 
     pub async fn close_sale(&self) {
-        self.change("PATCH", "sale", &json!({"action": "close"}))
-            .await;
+        self.change("PATCH", "sale", &json!({"action": "close"})).await;
     }
 
     /// Returns whether the event was seen in the archive. A refusal is allowed, because payments and mails can be under way.
@@ -105,14 +91,9 @@ impl<D: Endpoint> PastEvent<D> {
 
     async fn change(&self, method: &str, route: &str, body: &Value) -> Reply {
         let path = format!("/api/v1/events/{}/{route}", self.id);
-        let reply = self
-            .organizer
-            .call_until_final(TRIES, method, &path, None, body)
-            .await;
-        self.buyer.note(&format!(
-            "the past event, {method} {route}: {}",
-            reply.code()
-        ));
+        let reply = self.organizer.call_until_final(TRIES, method, &path, None, body).await;
+        self.buyer
+            .note(&format!("the past event, {method} {route}: {}", reply.code()));
         reply
     }
 
@@ -135,12 +116,7 @@ impl<D: Endpoint> PastEvent<D> {
     }
 
     pub async fn read(&self, order: &Success) -> OrderAnswers {
-        let get = async |path: String| match self
-            .buyer
-            .client
-            .call("GET", &path, None, &Value::Null)
-            .await
-        {
+        let get = async |path: String| match self.buyer.client.call("GET", &path, None, &Value::Null).await {
             Reply::Answered(200, body) => body,
             _ => Value::Null,
         };
@@ -164,11 +140,7 @@ impl<D: Endpoint> PastEvent<D> {
             return;
         }
         let path = format!("/api/v1/orders/{}?consistency=linearizable", order.order);
-        let reply = self
-            .buyer
-            .client
-            .call("GET", &path, None, &Value::Null)
-            .await;
+        let reply = self.buyer.client.call("GET", &path, None, &Value::Null).await;
         let is_found = !matches!(reply, Reply::Answered(404, _));
         self.buyer.must(is_found, "an archived order", reply);
         let after = self.read(order).await;
@@ -177,22 +149,15 @@ impl<D: Endpoint> PastEvent<D> {
         }
         let invoice = |of: &OrderAnswers| of.receipts["receipts"][0]["number"].clone();
         let pairs = [
-            (
-                before.order["ticket_ids"].clone(),
-                after.order["ticket_ids"].clone(),
-            ),
+            (before.order["ticket_ids"].clone(), after.order["ticket_ids"].clone()),
             (before.order["seats"].clone(), after.order["seats"].clone()),
-            (
-                before.ticket["order_id"].clone(),
-                after.ticket["order_id"].clone(),
-            ),
+            (before.ticket["order_id"].clone(), after.ticket["order_id"].clone()),
             (invoice(before), invoice(&after)),
         ];
         for (before, after) in pairs {
             let is_same = before == after || before.is_null() || after.is_null();
             let both = Reply::Answered(200, json!([before, after]));
-            self.buyer
-                .must(is_same, "the same answer from the archive", both);
+            self.buyer.must(is_same, "the same answer from the archive", both);
         }
     }
 }

@@ -34,12 +34,7 @@ struct Awaited<D> {
     reference: String,
 }
 
-pub async fn sell<D: Endpoint>(
-    endpoint: Arc<D>,
-    history: Arc<History>,
-    main: EventOnSale,
-    entropy: u64,
-) {
+pub async fn sell<D: Endpoint>(endpoint: Arc<D>, history: Arc<History>, main: EventOnSale, entropy: u64) {
     let entropy = entropy.rotate_left(43);
     let mut treasurer = BuyerClient {
         client: Client::sign_in(endpoint, history, entropy, "treasurer", "organizer").await,
@@ -48,9 +43,7 @@ pub async fn sell<D: Endpoint>(
         pass: String::new(),
     };
     let is_complete = play(&mut treasurer).await.is_some();
-    treasurer.note(&format!(
-        "the story of transfers is complete: {is_complete}"
-    ));
+    treasurer.note(&format!("the story of transfers is complete: {is_complete}"));
 }
 
 async fn play<D: Endpoint>(treasurer: &mut BuyerClient<D>) -> Option<()> {
@@ -81,10 +74,7 @@ impl<D: Endpoint> BuyerClient<D> {
     async fn ask_bank(&self, method: &str, path: &str, body: &Value) -> Option<Value> {
         let path = format!("/api/v1{path}");
         let key = (method == "POST").then_some(path.as_str());
-        let reply = self
-            .client
-            .call_until_final(TRIES, method, &path, key, body)
-            .await;
+        let reply = self.client.call_until_final(TRIES, method, &path, key, body).await;
         self.note(&format!("transfers, {method} {path}: {}", reply.code()));
         let is_valid = !matches!(&*reply.code(), "BODY_INVALID" | "STATEMENT_INVALID");
         self.must(is_valid, "a valid request about transfers", reply.clone());
@@ -115,8 +105,7 @@ impl<D: Endpoint> BuyerClient<D> {
         self.event.published.add(id, 2 * CAPACITY);
         id.clone_into(&mut self.event.event_id);
         let path = format!("/events/{id}/bank-transfer");
-        let terms =
-            json!({"days_to_pay": 5, "ends_days_before": 2, "unpaid_seats_max": UNPAID_SEATS_MAX});
+        let terms = json!({"days_to_pay": 5, "ends_days_before": 2, "unpaid_seats_max": UNPAID_SEATS_MAX});
         self.ask_bank("POST", &path, &terms).await?;
         Some(path)
     }
@@ -149,10 +138,7 @@ impl<D: Endpoint> BuyerClient<D> {
         // With the later deadline.
         let order = read_success(SuccessKind::Held, &chosen);
         buyer.client.history().success(order.clone());
-        for file in ["pro-forma.pdf", "pro-forma.xml"]
-            .iter()
-            .filter(|_| number == 0)
-        {
+        for file in ["pro-forma.pdf", "pro-forma.xml"].iter().filter(|_| number == 0) {
             buyer.get(&format!("/api/v1{path}/{file}")).await;
         }
         let types = json!({"types": vec!["Reduced"; 1 + number / 2]});
@@ -204,23 +190,12 @@ impl<D: Endpoint> BuyerClient<D> {
         let now = text::time(Timestamp(self.client.endpoint().now_ms()));
         let line = |it: &Awaited<D>| {
             let (day, cents) = (&now[..10], it.order.amount);
-            format!(
-                "{day};{}.{:02};out;{}\n",
-                cents / 100,
-                cents % 100,
-                it.reference
-            )
+            format!("{day};{}.{:02};out;{}\n", cents / 100, cents % 100, it.reference)
         };
         // A refund by hand voids the tickets if it is all of their money.
         for Awaited { order, .. } in orders {
-            for kind in [
-                SuccessKind::RefundRequested,
-                SuccessKind::AmountRefundRequested,
-            ] {
-                self.client.history().success(Success {
-                    kind,
-                    ..order.clone()
-                });
+            for kind in [SuccessKind::RefundRequested, SuccessKind::AmountRefundRequested] {
+                self.client.history().success(Success { kind, ..order.clone() });
             }
         }
         let lines: String = orders.iter().map(line).collect();
@@ -234,10 +209,7 @@ impl<D: Endpoint> BuyerClient<D> {
             let decide = |action: &'static str| async move {
                 self.client.pause(0, 200).await;
                 let body = json!({ "action": action });
-                let reply = self
-                    .client
-                    .call_until_final(TRIES, "POST", path, None, &body)
-                    .await;
+                let reply = self.client.call_until_final(TRIES, "POST", path, None, &body).await;
                 self.note(&format!("transfers, {action}: {}", reply.code()));
             };
             join(decide("reverse"), decide("refund")).await;
@@ -264,8 +236,7 @@ impl<D: Endpoint> BuyerClient<D> {
         let listed = self.ask_bank("GET", BANK, &Value::Null).await?;
         for entry in listed["entries"].as_array()? {
             let path = format!("{BANK}/entries/{}", entry["entry_id"].as_str()?);
-            self.ask_bank("POST", &path, &json!({"action": "return"}))
-                .await;
+            self.ask_bank("POST", &path, &json!({"action": "return"})).await;
         }
         let path = format!("{BANK}/files");
         let create = || self.ask_bank("POST", &path, &Value::Null);
@@ -280,8 +251,7 @@ impl<D: Endpoint> BuyerClient<D> {
         self.must(fits, "money is returned once", reply);
         for id in totals.keys() {
             for method in ["GET", "DELETE"] {
-                self.ask_bank(method, &format!("{path}/{id}"), &Value::Null)
-                    .await?;
+                self.ask_bank(method, &format!("{path}/{id}"), &Value::Null).await?;
             }
         }
         Some(())

@@ -28,9 +28,7 @@ impl<D: Endpoint> BuyerClient<D> {
         let path = format!("/api/v1/events/{event}");
         let row = |row: u64| -> Vec<String> {
             let seats = 1..=SEATS_PER_ROW;
-            seats
-                .map(|seat| format!("{section}-{row}-{seat}"))
-                .collect()
+            seats.map(|seat| format!("{section}-{row}-{seat}")).collect()
         };
         let orders = self.issue_guest_list(key, &path, &row(1)).await;
         self.clear_row(&path, &orders, &row(1), &row(2)).await;
@@ -67,9 +65,9 @@ impl<D: Endpoint> BuyerClient<D> {
             "max_per_order": 2, "max_per_buyer": 2, "spread": 1,
             "sections": [{"name": section, "rows": ROWS, "seats_per_row": SEATS_PER_ROW, "price": 100}],
         }});
-        let created =
-            self.client
-                .call_until_final(TRIES, "POST", "/api/v1/drafts", Some(key), &draft);
+        let created = self
+            .client
+            .call_until_final(TRIES, "POST", "/api/v1/drafts", Some(key), &draft);
         let Reply::Answered(201, draft) = created.await else {
             return None;
         };
@@ -82,8 +80,7 @@ impl<D: Endpoint> BuyerClient<D> {
 
     /// Returns the orders whose tickets were issued.
     async fn issue_guest_list(&self, key: &str, event: &str, seats: &[String]) -> Vec<Success> {
-        let guests =
-            json!([{"name": "A", "quantity": 2}, {"name": "C", "email": "guest@example.org"}]);
+        let guests = json!([{"name": "A", "quantity": 2}, {"name": "C", "email": "guest@example.org"}]);
         let file = json!({"guests": [{"name": "A +1"}, guests[1]]});
         let path = format!("{event}/guest-list/preview");
         for read in self.post_twice(&path, None, &file).await {
@@ -95,17 +92,13 @@ impl<D: Endpoint> BuyerClient<D> {
         let mut orders = Vec::new();
         for (number, seats) in [&seats[..2], &seats[2..3]].into_iter().enumerate() {
             let done = done(&answers, "orders", number);
-            let tickets: Vec<&Value> = done
-                .iter()
-                .map(|item| &item["order"]["ticket_ids"])
-                .collect();
+            let tickets: Vec<&Value> = done.iter().map(|item| &item["order"]["ticket_ids"]).collect();
             self.must_agree("a guest gets one ticket", &tickets);
             let Some(item) = done.first() else {
                 continue;
             };
             let order = read_success(SuccessKind::Paid, &item["order"]);
-            let is_right =
-                order.seats == seats && order.tickets.len() == seats.len() && order.amount == 0;
+            let is_right = order.seats == seats && order.tickets.len() == seats.len() && order.amount == 0;
             let reply = Reply::Answered(200, (*item).clone());
             self.must(is_right, "guests get their seats for nothing", reply);
             self.client.history().success(order.clone());
@@ -123,8 +116,7 @@ impl<D: Endpoint> BuyerClient<D> {
                 ..order.clone()
             });
             let tickets = order.tickets.iter().zip(&mut to);
-            let tickets =
-                tickets.map(|(ticket, seat)| json!({"ticket_id": ticket, "seat_id": seat}));
+            let tickets = tickets.map(|(ticket, seat)| json!({"ticket_id": ticket, "seat_id": seat}));
             moves.push(json!({"order_id": order.order, "tickets": tickets.collect::<Vec<_>>()}));
         }
         let request = json!({"seats": from, "orders": moves});
@@ -132,9 +124,7 @@ impl<D: Endpoint> BuyerClient<D> {
         let answers = self.post_twice(&path, None, &request).await;
         let path = format!("{event}/reseating");
         let row = json!({ "seats": from });
-        let left = self
-            .client
-            .call_until_final(TRIES, "POST", &path, None, &row);
+        let left = self.client.call_until_final(TRIES, "POST", &path, None, &row);
         let left = left.await;
         for (number, order) in orders.iter().enumerate() {
             for answer in &answers {
@@ -153,9 +143,7 @@ impl<D: Endpoint> BuyerClient<D> {
         let ordinary = json!({"name": "Full", "ordinary": true});
         let child = json!({"name": "Child", "add": true, "prices": {section: 50}});
         let add = json!({"all_dates": true, "ticket_types": [ordinary, child]});
-        let added = self
-            .client
-            .call_until_final(TRIES, "PATCH", event, None, &add);
+        let added = self.client.call_until_final(TRIES, "PATCH", event, None, &add);
         let Reply::Answered(200, added) = added.await else {
             return;
         };
@@ -165,10 +153,7 @@ impl<D: Endpoint> BuyerClient<D> {
         let last = dates.iter().rfind(|date| date["status"] == "done");
         if let Some(id) = last.and_then(|date| date["event_id"].as_str()) {
             let path = format!("/api/v1/events/{id}");
-            let reply = self
-                .client
-                .call_until_final(TRIES, "PATCH", &path, None, &retire)
-                .await;
+            let reply = self.client.call_until_final(TRIES, "PATCH", &path, None, &retire).await;
             let lacks_type = matches!(reply, Reply::Answered(422, _));
             self.must(!lacks_type, "a changed date has the new ticket type", reply);
         }
@@ -177,10 +162,7 @@ impl<D: Endpoint> BuyerClient<D> {
     /// Publishes two more dates, changes all of them, and deletes them again.
     async fn create_series(&self, key: &str, event: &str, section: &str) {
         let dates = ["2999-01-01T20:00:00Z", "2999-01-02T20:00:00Z"];
-        let (path, series) = (
-            format!("{event}/series"),
-            json!({"dates": dates, "publish": true}),
-        );
+        let (path, series) = (format!("{event}/series"), json!({"dates": dates, "publish": true}));
         let answers = self.post_twice(&path, Some(key), &series).await;
         self.change_all_dates(event, section).await;
         for number in 0..dates.len() {
@@ -192,12 +174,8 @@ impl<D: Endpoint> BuyerClient<D> {
             };
             let copy = format!("/api/v1/events/{copy}");
             let (sale, close) = (format!("{copy}/sale"), json!({"action": "close"}));
-            self.client
-                .call_until_final(TRIES, "PATCH", &sale, None, &close)
-                .await;
-            let deleted = self
-                .client
-                .call_until_final(TRIES, "DELETE", &copy, None, &Value::Null);
+            self.client.call_until_final(TRIES, "PATCH", &sale, None, &close).await;
+            let deleted = self.client.call_until_final(TRIES, "DELETE", &copy, None, &Value::Null);
             self.note(&format!("a date is deleted: {}", deleted.await.code()));
         }
     }

@@ -66,16 +66,8 @@ impl<D: Endpoint> BuyerClient<D> {
         let pay = format!("{path}/{}/pay", order.order);
         let by = json!({ "method": way });
         for _ in 0..TRIES {
-            let reply = self
-                .client
-                .call_until_final(TRIES, "POST", &pay, None, &by)
-                .await;
-            self.note(&format!(
-                "{} taken for {}: {}",
-                way,
-                order.order,
-                reply.code()
-            ));
+            let reply = self.client.call_until_final(TRIES, "POST", &pay, None, &by).await;
+            self.note(&format!("{} taken for {}: {}", way, order.order, reply.code()));
             match &reply {
                 Reply::Answered(200, paid) => {
                     let tickets = paid["ticket_ids"].as_array().into_iter().flatten();
@@ -120,11 +112,7 @@ impl<D: Endpoint> BuyerClient<D> {
                 .await;
             self.note(&format!("{order} is split: {}", part.code()));
             parts.extend(order_of(&part));
-            self.must(
-                parts.first() == parts.last(),
-                "an order is split once",
-                part,
-            );
+            self.must(parts.first() == parts.last(), "an order is split once", part);
         }
         for order in parts.into_iter().take(1).chain([order]) {
             let order = format!("{path}/{order}");
@@ -146,8 +134,7 @@ impl<D: Endpoint> BuyerClient<D> {
             .call_until_final(TRIES, "POST", &print, None, &request)
             .await;
         self.note(&format!("print {}: {}", order.order, printed.code()));
-        self.get(&format!("/api/v1/orders/{}/event.ics", order.order))
-            .await;
+        self.get(&format!("/api/v1/orders/{}/event.ics", order.order)).await;
     }
 
     /// A clerk answers the first question for each ticket.
@@ -159,9 +146,7 @@ impl<D: Endpoint> BuyerClient<D> {
         {
             let count = asked["tickets"].as_array().map_or(0, Vec::len);
             let body = json!({ "tickets": vec![json!({ question: "Entered" }); count] });
-            self.client
-                .call_until_final(TRIES, "PATCH", &path, None, &body)
-                .await;
+            self.client.call_until_final(TRIES, "PATCH", &path, None, &body).await;
         }
     }
 
@@ -177,8 +162,7 @@ impl<D: Endpoint> BuyerClient<D> {
             return;
         };
         let split = format!("{path}/split");
-        let request =
-            json!({"ticket_ids": [ticket], "email": format!("{}@example.org", order.order)});
+        let request = json!({"ticket_ids": [ticket], "email": format!("{}@example.org", order.order)});
         for _ in 0..2 {
             let given = self
                 .client
@@ -241,13 +225,7 @@ impl<D: Endpoint> BuyerClient<D> {
         }
         let address = json!({"email": "corrected@example.org"});
         self.client
-            .call_until_final(
-                TRIES,
-                "PATCH",
-                &format!("{path}/mail-address"),
-                None,
-                &address,
-            )
+            .call_until_final(TRIES, "PATCH", &format!("{path}/mail-address"), None, &address)
             .await;
         let history = self
             .client

@@ -60,11 +60,7 @@ pub async fn buy_one<D: Endpoint>(client: Client<D>, event: EventOnSale) -> Opti
 }
 
 /// As [`buy_one`]. Each `key` opens another order.
-pub async fn buy_with_key<D: Endpoint>(
-    client: Client<D>,
-    event: EventOnSale,
-    key: &str,
-) -> Option<Success> {
+pub async fn buy_with_key<D: Endpoint>(client: Client<D>, event: EventOnSale, key: &str) -> Option<Success> {
     let person = Person {
         name: client.name().to_owned(),
         role: Role::Buyer,
@@ -115,13 +111,7 @@ impl<D: Endpoint> BuyerClient<D> {
         for _ in 0..POLLS_MAX {
             let reply = self
                 .client
-                .call_as(
-                    &self.pass,
-                    "GET",
-                    "/api/v1/queue/status",
-                    None,
-                    &Value::Null,
-                )
+                .call_as(&self.pass, "GET", "/api/v1/queue/status", None, &Value::Null)
                 .await;
             if let Reply::Answered(200, body) = reply {
                 match body["status"].as_str() {
@@ -170,8 +160,7 @@ impl<D: Endpoint> BuyerClient<D> {
         let Some(order) = order else { return };
         self.event.others.order(self.name(), &order.order);
         if let NextAction::CancelAndRequestConcurrently { others } = &task.then {
-            self.request_concurrently(key, &order, &task.seats, others)
-                .await;
+            self.request_concurrently(key, &order, &task.seats, others).await;
             return;
         }
         self.then(&order, &task.then).await;
@@ -179,9 +168,7 @@ impl<D: Endpoint> BuyerClient<D> {
 
     async fn then(&self, order: &Success, then: &NextAction) {
         match then {
-            NextAction::Leave
-            | NextAction::RepeatLater { .. }
-            | NextAction::CancelAndRequestConcurrently { .. } => {
+            NextAction::Leave | NextAction::RepeatLater { .. } | NextAction::CancelAndRequestConcurrently { .. } => {
                 self.reread(order).await;
             }
             NextAction::Cancel => self.cancel(order).await,
@@ -508,18 +495,14 @@ impl<D: Endpoint> BuyerClient<D> {
         if let Some(question) = asked["order_questions"][0]["id"].as_str() {
             body["order"] = json!({ question: self.name() });
         }
-        let saved = self
-            .client
-            .call_until_final(10, "PATCH", &path, None, &body)
-            .await;
+        let saved = self.client.call_until_final(10, "PATCH", &path, None, &body).await;
         self.note(&format!("names for {}: {}", order.order, saved.code()));
         if question.is_empty() || !matches!(saved, Reply::Answered(200, _)) {
             return;
         }
         let read = self.client.call("GET", &path, None, &Value::Null).await;
         if let Reply::Answered(200, shown) = &read {
-            let is_kept = shown["tickets"][0]["answers"][question] == self.name()
-                && shown["order"] == body["order"];
+            let is_kept = shown["tickets"][0]["answers"][question] == self.name() && shown["order"] == body["order"];
             self.must(is_kept, "the names that were saved", read.clone());
         }
     }
@@ -531,13 +514,7 @@ impl<D: Endpoint> BuyerClient<D> {
         });
         let path = format!("{order}/invoice-address");
         self.client.call("PATCH", &path, None, &address).await;
-        for file in [
-            "tickets.pdf",
-            "event.ics",
-            "receipts",
-            "receipt.pdf",
-            "receipt.xml",
-        ] {
+        for file in ["tickets.pdf", "event.ics", "receipts", "receipt.pdf", "receipt.xml"] {
             self.get(&format!("{order}/{file}")).await;
         }
         let mail = format!("{order}/mail");
@@ -683,9 +660,7 @@ impl<D: Endpoint> BuyerClient<D> {
             return;
         };
         let mut failures = answer["failures"].as_array().into_iter().flatten();
-        if failures.any(|failure| failure["order_id"] == order.order.as_str())
-            && self.client.random().percent(50)
-        {
+        if failures.any(|failure| failure["order_id"] == order.order.as_str()) && self.client.random().percent(50) {
             // The organizer returns the money by bank transfer.
             let body = json!({"paid_otherwise": true});
             let reply = organizer
@@ -701,10 +676,7 @@ impl<D: Endpoint> BuyerClient<D> {
     }
 
     pub(super) async fn sign_in_as(&self, name: &str, role: &str) -> Client<D> {
-        let (endpoint, history) = (
-            self.client.endpoint().clone(),
-            self.client.history().clone(),
-        );
+        let (endpoint, history) = (self.client.endpoint().clone(), self.client.history().clone());
         let entropy = self.entropy ^ self.client.random().next();
         Client::sign_in(endpoint, history, entropy, name, role).await
     }
@@ -725,19 +697,10 @@ fn paid(order: &Success, answer: &Value) -> Success {
 pub fn read_success(kind: SuccessKind, answer: &Value) -> Success {
     let seat = |seat: &Value| match seat["seat_id"].as_str() {
         Some(id) => id.to_owned(),
-        None => format!(
-            "{} x {}",
-            seat["section"].as_str().unwrap_or("?"),
-            seat["count"]
-        ),
+        None => format!("{} x {}", seat["section"].as_str().unwrap_or("?"), seat["count"]),
     };
     let text = |field: &str| answer[field].as_str().unwrap_or_default().to_owned();
-    let mut seats: Vec<String> = answer["seats"]
-        .as_array()
-        .into_iter()
-        .flatten()
-        .map(seat)
-        .collect();
+    let mut seats: Vec<String> = answer["seats"].as_array().into_iter().flatten().map(seat).collect();
     seats.sort_unstable();
     let tickets = answer["ticket_ids"].as_array().into_iter().flatten();
     let until = text("held_until").parse::<jiff::Timestamp>();
@@ -747,9 +710,6 @@ pub fn read_success(kind: SuccessKind, answer: &Value) -> Success {
         seats,
         amount: answer["price"]["amount"].as_u64().unwrap_or(0),
         held_until_ms: until.map_or(0, |until| until.as_millisecond() as u64),
-        tickets: tickets
-            .filter_map(Value::as_str)
-            .map(str::to_owned)
-            .collect(),
+        tickets: tickets.filter_map(Value::as_str).map(str::to_owned).collect(),
     }
 }

@@ -51,13 +51,7 @@ impl Person {
 
 impl<D: Endpoint> BuyerClient<D> {
     /// Cancels an order and requests its seats, together with others, in a new order.
-    pub(super) async fn request_concurrently(
-        &self,
-        key: &str,
-        mine: &Success,
-        seats: &SeatRequest,
-        others: &[String],
-    ) {
+    pub(super) async fn request_concurrently(&self, key: &str, mine: &Success, seats: &SeatRequest, others: &[String]) {
         let SeatRequest::Seats(seats) = seats else {
             return;
         };

@@ -13,12 +13,7 @@ use crate::scenario::Scenario;
 pub const FEED: &str = "/api/v1/feed";
 
 /// Follows the feed of the event, or of all houses, during the sale.
-pub async fn follow<D: Endpoint>(
-    endpoint: Arc<D>,
-    history: Arc<History>,
-    scenario: Arc<Scenario>,
-    event: String,
-) {
+pub async fn follow<D: Endpoint>(endpoint: Arc<D>, history: Arc<History>, scenario: Arc<Scenario>, event: String) {
     if scenario.feed_page_max == 0 {
         return;
     }

@@ -29,19 +29,11 @@ impl<D: Endpoint> BuyerClient<D> {
         if self.client.random().percent(20) {
             let early = self.scan(code, "entry", false);
             let answer = self.send(&door, CLOSED_DOOR, &early).await;
-            self.note(&format!(
-                "a closed door {}: {}",
-                order.order,
-                result(&answer)
-            ));
+            self.note(&format!("a closed door {}: {}", order.order, result(&answer)));
         }
         let [first, copy, later] = [(); 3].map(|()| self.scan(code, "entry", false));
         // Two people show the same code at different doors.
-        let (one, other) = join(
-            self.send(&door, "Door 1", &first),
-            self.send(&door, "Door 2", &copy),
-        )
-        .await;
+        let (one, other) = join(self.send(&door, "Door 1", &first), self.send(&door, "Door 2", &copy)).await;
         let results = [result(&one), result(&other)].join(", ");
         self.note(&format!("doors {}: {results}", order.order));
         if self.client.random().percent(30) {
@@ -72,9 +64,7 @@ impl<D: Endpoint> BuyerClient<D> {
                 let path = format!("/api/v1/tickets/{}/renew", text_of(&ticket["ticket_id"]));
                 let revision = json!({ "revision": ticket["revision"] });
                 let client = &self.client;
-                client
-                    .call_until_final(TRIES, "POST", &path, None, &revision)
-                    .await;
+                client.call_until_final(TRIES, "POST", &path, None, &revision).await;
                 self.send(&door, "Door 2", &later).await;
             }
             4 => self.come_with_imported_ticket(order, &door).await,
@@ -104,24 +94,16 @@ impl<D: Endpoint> BuyerClient<D> {
         let list = json!({ "tickets": [ticket] });
         let import = format!("{imported}?accept_seats=true");
         for _ in 0..2 {
-            organizer
-                .call_until_final(TRIES, "POST", &import, None, &list)
-                .await;
+            organizer.call_until_final(TRIES, "POST", &import, None, &list).await;
         }
         let [first, copy] = [(); 2].map(|()| self.scan(&code, "entry", false));
-        let (one, other) = join(
-            self.send(door, "Door 1", &first),
-            self.send(door, "Door 2", &copy),
-        )
-        .await;
+        let (one, other) = join(self.send(door, "Door 1", &first), self.send(door, "Door 2", &copy)).await;
         let results = [result(&one), result(&other)].join(", ");
         self.note(&format!("doors {code}: {results}"));
         let attendees = format!("/api/v1/events/{event}/attendees");
         organizer.call("GET", &attendees, None, &Value::Null).await;
         if self.client.random().percent(20) {
-            organizer
-                .call("DELETE", &imported, None, &Value::Null)
-                .await;
+            organizer.call("DELETE", &imported, None, &Value::Null).await;
         }
     }
 
@@ -135,9 +117,7 @@ impl<D: Endpoint> BuyerClient<D> {
     async fn send(&self, client: &Client<D>, door: &str, scan: &Value) -> Reply {
         let event = &self.event.event_id;
         let body = json!({"event_id": event, "door": door, "scans": [scan]});
-        client
-            .call_until_final(TRIES, "POST", SCANS, None, &body)
-            .await
+        client.call_until_final(TRIES, "POST", SCANS, None, &body).await
     }
 
     /// What the phone of a steward loads, and what the organizer sees.
@@ -155,8 +135,7 @@ impl<D: Endpoint> BuyerClient<D> {
             if let Reply::Answered(201, phone) = paired.await {
                 // A request with the phone's own key records its contact.
                 let key = phone["token"].as_str().unwrap_or_default();
-                door.call_as(key, "GET", "/api/v1/gate/event", None, &Value::Null)
-                    .await;
+                door.call_as(key, "GET", "/api/v1/gate/event", None, &Value::Null).await;
             }
         }
         let scanners = format!("/api/v1/events/{event}/gate/scanners");
@@ -169,17 +148,11 @@ impl<D: Endpoint> BuyerClient<D> {
         }
         let get = async |path: &str| door.call("GET", path, None, &Value::Null).await;
         get(&format!("/api/v1/gate/event?event_id={event}")).await;
-        get(&format!(
-            "/api/v1/gate/search?event_id={event}&text=example"
-        ))
-        .await;
+        get(&format!("/api/v1/gate/search?event_id={event}&text=example")).await;
         let tickets = get(&format!("/api/v1/gate/tickets?event_id={event}")).await;
         if let Reply::Answered(200, tickets) = tickets {
             let cursor = text_of(&tickets["cursor"]);
-            get(&format!(
-                "/api/v1/gate/changes?event_id={event}&after={cursor}"
-            ))
-            .await;
+            get(&format!("/api/v1/gate/changes?event_id={event}&after={cursor}")).await;
         }
         let attendance = format!("/api/v1/events/{event}/attendance");
         organizer.call("GET", &attendance, None, &Value::Null).await;

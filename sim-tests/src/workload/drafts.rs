@@ -34,9 +34,7 @@ impl<D: Endpoint> BuyerClient<D> {
         let letter = json!({"events": [event], "subject": "Welcome", "text": "Bring a coat."});
         for _ in 0..2 {
             let key = Some(key);
-            let sent = self
-                .client
-                .call_until_final(TRIES, "POST", letters, key, &letter);
+            let sent = self.client.call_until_final(TRIES, "POST", letters, key, &letter);
             self.note(&format!("a letter is sent: {}", sent.await.code()));
         }
         self.get(&format!("{letters}?event_id={event}")).await;
@@ -51,10 +49,7 @@ impl<D: Endpoint> BuyerClient<D> {
         let Reply::Answered(201, draft) = begun else {
             return;
         };
-        let own = format!(
-            "{DRAFTS}/{}",
-            draft["draft_id"].as_str().unwrap_or_default()
-        );
+        let own = format!("{DRAFTS}/{}", draft["draft_id"].as_str().unwrap_or_default());
         let save = |town: &str| {
             let mut event = self.event.body.clone();
             event["about"] = json!({ "town": town });
@@ -67,11 +62,7 @@ impl<D: Endpoint> BuyerClient<D> {
         );
         let is_saved = |reply: &Reply| matches!(reply, Reply::Answered(200, _));
         let both = is_saved(&one) && is_saved(&other);
-        self.must(
-            !both,
-            "one of two changes to the same draft is refused",
-            other,
-        );
+        self.must(!both, "one of two changes to the same draft is refused", other);
         for path in [
             DRAFTS,
             "/api/v1/organizer/events",

@@ -61,9 +61,7 @@ impl Person {
                 continue;
             }
             let seats = match &task.seats {
-                SeatRequest::Seats(seats) if seats[0] != other => {
-                    SeatRequest::Seats(vec![seats[0].clone(), other])
-                }
+                SeatRequest::Seats(seats) if seats[0] != other => SeatRequest::Seats(vec![seats[0].clone(), other]),
                 SeatRequest::Standing(count) => SeatRequest::Standing(3 - count),
                 _ => SeatRequest::Best(random.between(1, 3)),
             };
@@ -334,10 +332,7 @@ fn seats(scenario: &Scenario, random: &Stream) -> SeatRequest {
         0 => SeatRequest::Best(random.between(1, 4)),
         1 => SeatRequest::Standing(random.between(1, 2)),
         2 => SeatRequest::Seats(vec![seat(0), seat(1)]),
-        3 => SeatRequest::Mixed(
-            vec![seat(random.below(scenario.sections))],
-            random.between(1, 2),
-        ),
+        3 => SeatRequest::Mixed(vec![seat(random.below(scenario.sections))], random.between(1, 2)),
         _ => {
             let mut seats = vec![seat(random.below(scenario.sections))];
             if random.percent(50) {

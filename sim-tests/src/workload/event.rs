@@ -112,11 +112,7 @@ fn rfc3339(ms: u64) -> String {
 }
 
 /// Creates both events; repeats the requests until they exist.
-pub async fn create_events<D: Endpoint>(
-    endpoint: &Arc<D>,
-    history: &Arc<History>,
-    scenario: &Scenario,
-) -> EventOnSale {
+pub async fn create_events<D: Endpoint>(endpoint: &Arc<D>, history: &Arc<History>, scenario: &Scenario) -> EventOnSale {
     let (endpoint, history) = (endpoint.clone(), history.clone());
     let entropy = scenario.entropy;
     let organizer = Client::sign_in(endpoint, history, entropy, "organizer", "organizer").await;
@@ -139,16 +135,9 @@ pub async fn create_events<D: Endpoint>(
     let queue = json!({"admit_per_minute": rate, "draw": "random"});
     let release_window = Stream::new(scenario.seed, "release window");
     let release_window_s = [0, 0, 1, 3][release_window.below(4) as usize];
-    let buyer_max = if scenario.cross_shard_orders > 0 {
-        60
-    } else {
-        8
-    };
+    let buyer_max = if scenario.cross_shard_orders > 0 { 60 } else { 8 };
     let kept = Stream::new(scenario.seed, "returned tickets");
-    let (kept, as_credit) = (
-        [0, 1_000, 3_333, 10_000][kept.below(4) as usize],
-        kept.percent(50),
-    );
+    let (kept, as_credit) = ([0, 1_000, 3_333, 10_000][kept.below(4) as usize], kept.percent(50));
     let about = json!({
         "after_sale": {"returns": {"kept": kept, "as_credit": as_credit}},
         "questions": [
@@ -187,11 +176,7 @@ pub async fn create_events<D: Endpoint>(
             let event_id = create(&organizer, "the-show", &event).await;
             (event_id, create(&organizer, "the-other", &other).await, 3)
         }
-        _ => (
-            create(&organizer, "the-show", &event).await,
-            String::new(),
-            0,
-        ),
+        _ => (create(&organizer, "the-show", &event).await, String::new(), 0),
     };
     let mut names: Vec<_> = (0..scenario.sections).map(name).collect();
     names.push("Floor".to_owned());
@@ -218,9 +203,7 @@ pub async fn create<D: Endpoint>(organizer: &Client<D>, key: &str, event: &Value
         let reply = organizer
             .call_until_final(20, "POST", "/api/v1/events", Some(key), event)
             .await;
-        organizer
-            .history()
-            .note(&format!("create {key}: {}", reply.code()));
+        organizer.history().note(&format!("create {key}: {}", reply.code()));
         if let Reply::Answered(201, body) = &reply {
             return body["event_id"].as_str().expect("an id").to_owned();
         }

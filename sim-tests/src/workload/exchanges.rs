@@ -27,8 +27,7 @@ impl<D: Endpoint> BuyerClient<D> {
     /// Returns the last order.
     async fn exchange_twice(&self, key: &str) -> Option<Success> {
         let first = self.create_date(key).await?;
-        let wanted =
-            json!({"event_id": first, "general_admission": [{"section": SECTION, "count": 2}]});
+        let wanted = json!({"event_id": first, "general_admission": [{"section": SECTION, "count": 2}]});
         let order = self.take_money(key, &wanted, "cash").await?;
         self.exchange_first_ticket(&order, &first).await;
         let second = self.exchange_for_new_date(&order).await?;
@@ -53,9 +52,9 @@ impl<D: Endpoint> BuyerClient<D> {
             "sections": [{"name": SECTION, "capacity": CAPACITY, "price": reduced + 500, "type_prices": [reduced]}],
         });
         let key = format!("{key}-date");
-        let created =
-            self.client
-                .call_until_final(TRIES, "POST", "/api/v1/events", Some(&key), &event);
+        let created = self
+            .client
+            .call_until_final(TRIES, "POST", "/api/v1/events", Some(&key), &event);
         let Reply::Answered(201, created) = created.await else {
             return None;
         };
@@ -68,26 +67,18 @@ impl<D: Endpoint> BuyerClient<D> {
     async fn exchange_first_ticket(&self, order: &Success, event: &str) -> Option<Success> {
         let shown = format!("/api/v1/orders/{}?consistency=linearizable", order.order);
         let shown = self.answer_to("GET", &shown, &Value::Null).await?;
-        let ticket = json!({"ticket_id": shown["ticket_ids"][0].as_str()?, "section": SECTION, "ticket_type": "Reduced"});
+        let ticket =
+            json!({"ticket_id": shown["ticket_ids"][0].as_str()?, "section": SECTION, "ticket_type": "Reduced"});
         let mut request = json!({"event_id": event, "tickets": [ticket], "method": "card"});
         let path = format!("/api/v1/organizer/orders/{}/move", order.order);
-        let prices = self
-            .answer_to("POST", &format!("{path}?check=true"), &request)
-            .await?;
+        let prices = self.answer_to("POST", &format!("{path}?check=true"), &request).await?;
         request["price"] = json!({"amount": prices["after"]["amount"].as_u64()?});
         self.announce_change(SuccessKind::RefundRequested, order);
         self.announce_change(SuccessKind::MoveRequested, order);
         let mut known: Option<String> = None;
         for _ in 0..2 {
-            let reply = self
-                .client
-                .call_until_final(TRIES, "POST", &path, None, &request)
-                .await;
-            self.note(&format!(
-                "exchange {} for {event}: {}",
-                order.order,
-                reply.code()
-            ));
+            let reply = self.client.call_until_final(TRIES, "POST", &path, None, &request).await;
+            self.note(&format!("exchange {} for {event}: {}", order.order, reply.code()));
             let Reply::Answered(200 | 409 | 410 | 422, answer) = &reply else {
                 continue;
             };
@@ -100,20 +91,13 @@ impl<D: Endpoint> BuyerClient<D> {
             known = new;
         }
         let shown = format!("/api/v1/orders/{}?consistency=linearizable", known?);
-        let new = read_success(
-            SuccessKind::Paid,
-            &self.answer_to("GET", &shown, &Value::Null).await?,
-        );
+        let new = read_success(SuccessKind::Paid, &self.answer_to("GET", &shown, &Value::Null).await?);
         self.client.history().success(new.clone());
         Some(new)
     }
 
     async fn answer_to(&self, method: &str, path: &str, body: &Value) -> Option<Value> {
-        match self
-            .client
-            .call_until_final(TRIES, method, path, None, body)
-            .await
-        {
+        match self.client.call_until_final(TRIES, method, path, None, body).await {
             Reply::Answered(200, answer) => Some(answer),
             _ => None,
         }
@@ -121,9 +105,6 @@ impl<D: Endpoint> BuyerClient<D> {
 
     /// Tells the checkers that a paid order may change.
     fn announce_change(&self, kind: SuccessKind, order: &Success) {
-        self.client.history().success(Success {
-            kind,
-            ..order.clone()
-        });
+        self.client.history().success(Success { kind, ..order.clone() });
     }
 }

@@ -50,16 +50,10 @@ struct Festival<D> {
     length_ms: u64,
 }
 
-pub async fn sell<D: Endpoint>(
-    endpoint: Arc<D>,
-    history: Arc<History>,
-    main: EventOnSale,
-    scenario: Scenario,
-) {
+pub async fn sell<D: Endpoint>(endpoint: Arc<D>, history: Arc<History>, main: EventOnSale, scenario: Scenario) {
     let given_up_at = endpoint.elapsed() + Duration::from_millis(scenario.duration_ms);
     let entropy = scenario.entropy.rotate_left(37);
-    let client =
-        Client::sign_in(endpoint.clone(), history, entropy, "organizer", "organizer").await;
+    let client = Client::sign_in(endpoint.clone(), history, entropy, "organizer", "organizer").await;
     let queue = client.random().percent(40);
     let mut festival = Festival {
         organizer: BuyerClient {
@@ -109,18 +103,9 @@ impl<D: Endpoint> Festival<D> {
     }
 
     /// `None` without a success.
-    async fn ask(
-        &self,
-        method: &str,
-        path: &str,
-        key: Option<&str>,
-        body: &Value,
-    ) -> Option<Value> {
+    async fn ask(&self, method: &str, path: &str, key: Option<&str>, body: &Value) -> Option<Value> {
         let (organizer, path) = (&self.organizer, format!("/api/v1/events{path}"));
-        let reply = organizer
-            .client
-            .call_until_final(TRIES, method, &path, key, body)
-            .await;
+        let reply = organizer.client.call_until_final(TRIES, method, &path, key, body).await;
         organizer.note(&format!("festival, {method} {path}: {}", reply.code()));
         let is_valid = reply.code() != "BODY_INVALID";
         organizer.must(is_valid, "a valid request about a festival", reply.clone());
@@ -166,17 +151,11 @@ impl<D: Endpoint> Festival<D> {
         );
         self.wait_until(random.between(10, 35)).await;
         let night = json!({"name": "Saturday night", "days": ["Saturday"], "capacity": 2, "tiers": [{"price": 300}]});
-        self.ask("PATCH", &path, None, &json!({"areas": [night]}))
-            .await;
+        self.ask("PATCH", &path, None, &json!({"areas": [night]})).await;
         self.wait_until(random.between(35, 60)).await;
         let capacities = [(); 2].map(|()| random.between(DAY_CAPACITY - 2, DAY_CAPACITY + 4));
-        self.ask(
-            "PATCH",
-            &path,
-            None,
-            &json!({"days": self.days(capacities)}),
-        )
-        .await;
+        self.ask("PATCH", &path, None, &json!({"days": self.days(capacities)}))
+            .await;
     }
 
     /// A fan orders several times without regard to the limit, and shows a ticket again on the second day.
@@ -207,10 +186,7 @@ impl<D: Endpoint> Festival<D> {
             Reply::Answered(200, answer) => Some(answer),
             _ => None,
         };
-        let ticket = format!(
-            "/api/v1/tickets/{}",
-            get(&order).await?["ticket_ids"][0].as_str()?
-        );
+        let ticket = format!("/api/v1/tickets/{}", get(&order).await?["ticket_ids"][0].as_str()?);
         let code = get(&ticket).await?["code"].as_str()?.to_owned();
         let enter = || fan.enter_other(&fan.event.event_id, &code);
         join(enter(), enter()).await;
@@ -249,17 +225,11 @@ impl<D: Endpoint> BuyerClient<D> {
         let first = random.below(TICKETS.len() as u64) as usize;
         let mut wanted = match random.below(10) {
             0 => Vec::new(),
-            1 | 2 => [0, 2]
-                .map(|it| places(TICKETS[(first + it) % TICKETS.len()], 1))
-                .into(),
+            1 | 2 => [0, 2].map(|it| places(TICKETS[(first + it) % TICKETS.len()], 1)).into(),
             _ => vec![places(TICKETS[first], random.between(1, 2))],
         };
         if wanted.is_empty() || random.percent(60) {
-            let extra = if random.percent(30) {
-                "Camping"
-            } else {
-                "Parking"
-            };
+            let extra = if random.percent(30) { "Camping" } else { "Parking" };
             wanted.push(places(extra, random.between(1, 3)));
         }
         let token = Some(&self.pass).filter(|it| !it.is_empty());

@@ -68,17 +68,13 @@ impl<D: Endpoint> BuyerClient<D> {
             | OtherAction::PassOfOtherEvent => {}
             OtherAction::ForgedToken => {
                 let token = "eyJhbGciOiJub25lIn0.eyJzdWIiOiJidXllci0wIiwicm9sZSI6ImJ1eWVyIn0.";
-                let reply = self
-                    .reserve_as(token, key, &SeatRequest::Best(1), &self.pass)
-                    .await;
+                let reply = self.reserve_as(token, key, &SeatRequest::Best(1), &self.pass).await;
                 self.refused("a token with an invalid signature", reply, UNAUTHENTICATED);
             }
             OtherAction::TruncatedToken => {
                 let mut token = self.client.token.clone();
                 token.truncate(token.len() - 3);
-                let reply = self
-                    .reserve_as(&token, key, &SeatRequest::Best(1), &self.pass)
-                    .await;
+                let reply = self.reserve_as(&token, key, &SeatRequest::Best(1), &self.pass).await;
                 self.refused("a token whose signature was cut", reply, UNAUTHENTICATED);
             }
             OtherAction::ForeignOrder => self.foreign_order().await,
@@ -109,15 +105,8 @@ impl<D: Endpoint> BuyerClient<D> {
             OtherAction::ForgedWebhook => {
                 let body = json!({"id": "evt_1", "type": "payment.authorized"});
                 let path = "/webhooks/payments/sandbox";
-                let reply = self
-                    .client_without_token()
-                    .call("POST", path, None, &body)
-                    .await;
-                self.refused(
-                    "a webhook with an invalid signature",
-                    reply,
-                    &["WEBHOOK_INVALID"],
-                );
+                let reply = self.client_without_token().call("POST", path, None, &body).await;
+                self.refused("a webhook with an invalid signature", reply, &["WEBHOOK_INVALID"]);
             }
             OtherAction::UnknownIds => self.unknown_ids(key).await,
             _ => {}
@@ -178,15 +167,9 @@ impl<D: Endpoint> BuyerClient<D> {
                 let pass = body["queue_token"].as_str().unwrap_or_default();
                 (pass.to_owned(), "a pass of another event", INVALID_PASS)
             }
-            _ => (
-                self.forged(),
-                "a pass in which a character was changed",
-                INVALID_PASS,
-            ),
+            _ => (self.forged(), "a pass in which a character was changed", INVALID_PASS),
         };
-        let reply = self
-            .reserve_as(&token, key, &SeatRequest::Best(1), &pass)
-            .await;
+        let reply = self.reserve_as(&token, key, &SeatRequest::Best(1), &pass).await;
         self.refused(what, reply, allowed);
     }
 
@@ -261,11 +244,7 @@ impl<D: Endpoint> BuyerClient<D> {
         let mut body = self.wanted(&SeatRequest::Best(1), &self.pass);
         body["best_available"]["count"] = json!(0);
         let reply = self.client.call("POST", RESERVE, Some(key), &body).await;
-        self.refused(
-            "no seats at all",
-            reply,
-            &["FIELD_INVALID", "ORDER_INVALID"],
-        );
+        self.refused("no seats at all", reply, &["FIELD_INVALID", "ORDER_INVALID"]);
         let seats = SeatRequest::Seats(vec!["A-99-1".to_owned()]);
         let body = self.wanted(&seats, &self.pass);
         let reply = self.client.call("POST", RESERVE, Some(key), &body).await;

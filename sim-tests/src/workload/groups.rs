@@ -80,11 +80,9 @@ impl<D: Endpoint> Group<D> {
 
     pub async fn play(self) {
         let is_complete = self.book().await.is_some();
-        self.clerk
-            .note(&format!("the group has paid: {is_complete}"));
+        self.clerk.note(&format!("the group has paid: {is_complete}"));
         let is_complete = self.pay_late().await.is_some();
-        self.clerk
-            .note(&format!("the latecomer has paid: {is_complete}"));
+        self.clerk.note(&format!("the latecomer has paid: {is_complete}"));
     }
 
     fn after_ms(&self, ms: u64) -> Timestamp {
@@ -104,11 +102,7 @@ impl<D: Endpoint> Group<D> {
         let mut order = self
             .post(&path(&first, "pro-forma-invoices")?, "group", &invoice)
             .await?;
-        for read in [
-            list,
-            path(&order, "reservation")?,
-            path(&order, "reservation.pdf")?,
-        ] {
+        for read in [list, path(&order, "reservation")?, path(&order, "reservation.pdf")?] {
             clerk.get(&read).await;
         }
         self.try_to_replace(&order).await;
@@ -125,11 +119,7 @@ impl<D: Endpoint> Group<D> {
                 self.relocate(&order, step).await;
             }
             let changed = self
-                .post(
-                    &path(&order, "reservation")?,
-                    &format!("group-{step}"),
-                    &change,
-                )
+                .post(&path(&order, "reservation")?, &format!("group-{step}"), &change)
                 .await;
             // With its teacher, this class does not fit. The story goes on with the seats that it has.
             if pupils == CAPACITY && changed.is_none() {
@@ -153,8 +143,7 @@ impl<D: Endpoint> Group<D> {
     /// Lets the event end before the reservation does.
     async fn bring_forward(&self, order: &Value) -> Option<()> {
         let (client, end) = (&self.clerk.client, self.after_ms(DAY_MS));
-        let about =
-            json!({"starts_at": text::time(self.after_ms(DAY_MS / 2)), "ends_at": text::time(end)});
+        let about = json!({"starts_at": text::time(self.after_ms(DAY_MS / 2)), "ends_at": text::time(end)});
         let (event, change) = (
             format!("/api/v1/events/{}", order["event_id"].as_str()?),
             json!({"about": about}),
@@ -170,8 +159,7 @@ impl<D: Endpoint> Group<D> {
         };
         let until = text::parse_time(shown["until"].as_str()?)?;
         let fits = until <= end.plus_ms(HOLD_EXTENSION_MS_MAX);
-        self.clerk
-            .must(fits, "a reservation ends with its event", reply);
+        self.clerk.must(fits, "a reservation ends with its event", reply);
         Some(())
     }
 
@@ -204,8 +192,7 @@ impl<D: Endpoint> Group<D> {
             .call("POST", path, Some("group-replaced"), &wanted)
             .await;
         let is_refused = !matches!(reply, Reply::Answered(200..300, _));
-        self.clerk
-            .must(is_refused, "`replaces` refuses a group", reply);
+        self.clerk.must(is_refused, "`replaces` refuses a group", reply);
     }
 
     /// Makes a notice due about the reservation, which the next change may end before the notice is recorded.
@@ -219,11 +206,7 @@ impl<D: Endpoint> Group<D> {
     async fn pay(&self, order: &Value) -> Option<()> {
         for _ in 0..TRIES {
             let paid = self
-                .post(
-                    &path(order, "pay")?,
-                    "group",
-                    &json!({"method": "transfer"}),
-                )
+                .post(&path(order, "pay")?, "group", &json!({"method": "transfer"}))
                 .await?;
             if paid["status"] == "paid" {
                 self.clerk.client.history().success(Success {
@@ -244,8 +227,7 @@ impl<D: Endpoint> Group<D> {
             .client
             .call_until_final(TRIES, "POST", path, Some(key), body)
             .await;
-        self.clerk
-            .note(&format!("the group, {path}: {}", reply.code()));
+        self.clerk.note(&format!("the group, {path}: {}", reply.code()));
         match reply {
             Reply::Answered(200..300, answer) => Some(answer),
             _ => None,

@@ -22,10 +22,7 @@ impl<D: Endpoint> BuyerClient<D> {
             .map(|category| (category.key.clone(), json!(2_000)));
         let prices: serde_json::Map<String, Value> = prices.collect();
         let chart = serde_json::to_value(&chart).expect("a plan is plain data");
-        let stored = self
-            .client
-            .call_until_final(TRIES, "POST", CHARTS, None, &chart)
-            .await;
+        let stored = self.client.call_until_final(TRIES, "POST", CHARTS, None, &chart).await;
         self.note(&format!("a hall plan is stored: {}", stored.code()));
         let Reply::Answered(201, answer) = &stored else {
             return;
@@ -45,8 +42,7 @@ impl<D: Endpoint> BuyerClient<D> {
         for field in ["sections", "ticket_types"] {
             event.as_object_mut().expect("an object").remove(field);
         }
-        self.create_and_delete(&format!("{key}-in-hall"), &event)
-            .await;
+        self.create_and_delete(&format!("{key}-in-hall"), &event).await;
         // Refused if the event could not be deleted.
         let deleted = self
             .client

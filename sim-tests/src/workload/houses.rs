@@ -13,10 +13,7 @@ const TRIES: u32 = 10;
 impl<D: Endpoint> BuyerClient<D> {
     async fn change_member(&self, member: &str) {
         let limit = json!({ "role": "gate", "events": [self.event.event_id] });
-        let limited = self
-            .client
-            .call_until_final(TRIES, "PATCH", member, None, &limit)
-            .await;
+        let limited = self.client.call_until_final(TRIES, "PATCH", member, None, &limit).await;
         let numbers = json!({ "role": "numbers" });
         let changed = self
             .client
@@ -44,18 +41,10 @@ impl<D: Endpoint> BuyerClient<D> {
         );
         let is_saved = |reply: &Reply| matches!(reply, Reply::Answered(200, _));
         let both = is_saved(&one) && is_saved(&other);
-        self.must(
-            !both,
-            "one of two changes to the same house is refused",
-            other,
-        );
-        self.get(&format!("/api/v1/events/{}/house", self.event.event_id))
-            .await;
+        self.must(!both, "one of two changes to the same house is refused", other);
+        self.get(&format!("/api/v1/events/{}/house", self.event.event_id)).await;
 
-        let (path, link) = (
-            format!("{HOUSE}/tracking-links"),
-            json!({ "add": "Poster" }),
-        );
+        let (path, link) = (format!("{HOUSE}/tracking-links"), json!({ "add": "Poster" }));
         let linked = self.client.call("PATCH", &path, None, &link).await;
         if let Reply::Answered(200, shown) = &linked {
             let is_added = shown["tracking_links"] == json!(["poster"]);

@@ -32,9 +32,7 @@ pub async fn without_answer<D: Endpoint>(
         let person = Client::sign_in(endpoint, history, entropy, &name, "buyer").await;
         let mut repetition = None;
         for _ in 0..TRIES {
-            let joined = person
-                .call_at(node, "POST", &path, None, &Value::Null)
-                .await;
+            let joined = person.call_at(node, "POST", &path, None, &Value::Null).await;
             match joined {
                 Reply::Unknown => {}
                 Reply::Answered(200..429, _) => {
@@ -45,11 +43,11 @@ pub async fn without_answer<D: Endpoint>(
             }
             person.pause(100, 800).await;
         }
-        without.extend(repetition.map(|code| {
-            format!(
-                "node {node} of a healed cluster did not answer a join of the waiting room: {code}"
-            )
-        }));
+        without.extend(
+            repetition.map(|code| {
+                format!("node {node} of a healed cluster did not answer a join of the waiting room: {code}")
+            }),
+        );
     }
     without
 }

@@ -12,12 +12,7 @@ use crate::scenario::Scenario;
 
 const PAUSE_MS_MAX: u64 = 600;
 
-pub async fn watch<D: Endpoint>(
-    endpoint: Arc<D>,
-    history: Arc<History>,
-    scenario: Arc<Scenario>,
-    event: EventOnSale,
-) {
+pub async fn watch<D: Endpoint>(endpoint: Arc<D>, history: Arc<History>, scenario: Arc<Scenario>, event: EventOnSale) {
     if scenario.fronts == 0 {
         return;
     }

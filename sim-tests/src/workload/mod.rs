@@ -108,8 +108,6 @@ mod tests {
     }
 
     fn name(text: &str) -> String {
-        text.chars()
-            .take_while(char::is_ascii_alphanumeric)
-            .collect()
+        text.chars().take_while(char::is_ascii_alphanumeric).collect()
     }
 }

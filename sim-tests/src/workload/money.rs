@@ -29,10 +29,7 @@ impl<D: Endpoint> BuyerClient<D> {
         office.refund_rest(&order).await;
         let now = jiff::Timestamp::from_millisecond(self.client.endpoint().now_ms() as i64);
         let now = now.expect("simulated time is in range").to_string();
-        let statement = format!(
-            "/api/v1/organizer/statement?month={}",
-            &now[.."YYYY-MM".len()]
-        );
+        let statement = format!("/api/v1/organizer/statement?month={}", &now[.."YYYY-MM".len()]);
         office.get(&statement).await;
     }
 

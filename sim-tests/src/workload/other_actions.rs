@@ -22,9 +22,7 @@ impl<D: Endpoint> BuyerClient<D> {
             OtherAction::LookAtQueue => self.get(&format!("{event}/queue")).await,
             OtherAction::Proof => {
                 for path in ["/api/v1/queue/proof", "/api/v1/queue/group"] {
-                    self.client
-                        .call_as(&self.pass, "GET", path, None, &Value::Null)
-                        .await;
+                    self.client.call_as(&self.pass, "GET", path, None, &Value::Null).await;
                 }
             }
             OtherAction::HoldAgainAndAgain => self.hold_again_and_again(key).await,
@@ -38,8 +36,7 @@ impl<D: Endpoint> BuyerClient<D> {
             OtherAction::MyOrders => self.get("/api/v1/orders?limit=50").await,
             OtherAction::MyTickets => self.get("/api/v1/tickets").await,
             OtherAction::Feed => {
-                self.get(&format!("{event}/feed?shard=1&from=1&limit=50"))
-                    .await;
+                self.get(&format!("{event}/feed?shard=1&from=1&limit=50")).await;
                 self.get("/api/v1/feed?limit=50").await;
                 self.get(&format!("{event}/live")).await;
             }
@@ -165,19 +162,14 @@ impl<D: Endpoint> BuyerClient<D> {
     /// Changes the sale as the organizer.
     async fn sale(&self, change: Value) -> Reply {
         let path = format!("/api/v1/events/{}/sale", self.event.event_id);
-        self.client
-            .call_until_final(30, "PATCH", &path, None, &change)
-            .await
+        self.client.call_until_final(30, "PATCH", &path, None, &change).await
     }
 
     async fn create_again(&self, action: &OtherAction) {
         let mut body = self.event.body.clone();
         let path = "/api/v1/events";
         if *action == OtherAction::CreateAgain {
-            let reply = self
-                .client
-                .call("POST", path, Some("the-show"), &body)
-                .await;
+            let reply = self.client.call("POST", path, Some("the-show"), &body).await;
             if let Reply::Answered(200 | 201, answer) = &reply {
                 let same = answer["event_id"] == self.event.event_id.as_str();
                 self.must(same, "the same event created again", reply.clone());
@@ -185,28 +177,17 @@ impl<D: Endpoint> BuyerClient<D> {
             return;
         }
         body["max_per_buyer"] = json!(9);
-        let reply = self
-            .client
-            .call("POST", path, Some("the-show"), &body)
-            .await;
-        self.refused(
-            "another event under the same key",
-            reply,
-            &["IDEMPOTENCY_KEY_REUSED"],
-        );
+        let reply = self.client.call("POST", path, Some("the-show"), &body).await;
+        self.refused("another event under the same key", reply, &["IDEMPOTENCY_KEY_REUSED"]);
     }
 
     /// Changes the place, about which everybody gets a mail who has tickets, and closes a door for ever.
     async fn change_event(&self, event: &str, number: u64) {
         let mut body = json!({ "venue": format!("The Bowl, gate {number}") });
         if number.is_multiple_of(2) {
-            body["about"] =
-                json!({"doors": [{"name": CLOSED_DOOR, "from": "2999-01-01T00:00:00Z"}]});
+            body["about"] = json!({"doors": [{"name": CLOSED_DOOR, "from": "2999-01-01T00:00:00Z"}]});
         }
-        let changed = self
-            .client
-            .call_until_final(10, "PATCH", event, None, &body)
-            .await;
+        let changed = self.client.call_until_final(10, "PATCH", event, None, &body).await;
         self.note(&format!("the event is changed: {}", changed.code()));
         self.get(&format!("{event}/tax")).await;
     }
@@ -216,10 +197,7 @@ impl<D: Endpoint> BuyerClient<D> {
         blocked.extend((0..number % 3).map(|seat| format!("A-1-{}", 2 + seat)));
         let section = json!({"name": "A", "price": 4_500 + number, "blocked": blocked});
         let body = json!({ "sections": [section] });
-        let corrected = self
-            .client
-            .call_until_final(10, "PATCH", event, None, &body)
-            .await;
+        let corrected = self.client.call_until_final(10, "PATCH", event, None, &body).await;
         self.note(&format!("the event is corrected: {}", corrected.code()));
         self.change_seats(event, number).await;
     }
@@ -230,25 +208,16 @@ impl<D: Endpoint> BuyerClient<D> {
         let seat = format!("A-1-{}", 4 + number % 3);
         for field in ["block", "release"] {
             let body = json!({ field: [seat] });
-            let changed = self
-                .client
-                .call_until_final(10, "PATCH", &path, None, &body)
-                .await;
+            let changed = self.client.call_until_final(10, "PATCH", &path, None, &body).await;
             self.note(&format!("{field} {seat}: {}", changed.code()));
         }
         self.block_until_soon(event, &seat).await;
-        let (path, crowd) = (
-            format!("{event}/readiness"),
-            json!({"people": 1 + number % 1_000}),
-        );
+        let (path, crowd) = (format!("{event}/readiness"), json!({"people": 1 + number % 1_000}));
         self.client.call("POST", &path, None, &crowd).await;
         self.get(&path).await;
         let seats = json!({ "seats": ["A-1-2", "A-1-3", seat] });
         let path = format!("{event}/reseating");
-        let proposed = self
-            .client
-            .call_until_final(10, "POST", &path, None, &seats)
-            .await;
+        let proposed = self.client.call_until_final(10, "POST", &path, None, &seats).await;
         self.note(&format!("other seats for a row: {}", proposed.code()));
     }
 
@@ -257,8 +226,7 @@ impl<D: Endpoint> BuyerClient<D> {
         let path = format!("{event}/tour/live");
         self.client.call("GET", &path, None, &Value::Null).await;
         let path = format!("{event}/live");
-        let Reply::Answered(200, live) = self.client.call("GET", &path, None, &Value::Null).await
-        else {
+        let Reply::Answered(200, live) = self.client.call("GET", &path, None, &Value::Null).await else {
             return;
         };
         let now = live["at"].as_str().and_then(catalogue::text::parse_time);
@@ -266,28 +234,20 @@ impl<D: Endpoint> BuyerClient<D> {
         let body = json!({"block": [seat], "name": "Press", "release_at": time});
         let path = format!("{event}/seats");
         let blocked = self.client.call("PATCH", &path, None, &body).await;
-        self.note(&format!(
-            "{seat} is blocked for the press: {}",
-            blocked.code()
-        ));
+        self.note(&format!("{seat} is blocked for the press: {}", blocked.code()));
         self.get(&format!("{event}/blocks")).await;
     }
 
     pub(super) async fn create_and_delete(&self, key: &str, event: &Value) {
         let (path, key) = ("/api/v1/events", format!("{key}-deleted"));
-        let created = self
-            .client
-            .call_until_final(10, "POST", path, Some(&key), event)
-            .await;
+        let created = self.client.call_until_final(10, "POST", path, Some(&key), event).await;
         let Reply::Answered(201, event) = &created else {
             return;
         };
         let id = event["event_id"].as_str().unwrap_or_default();
         let event = format!("{path}/{id}");
         let (sale, close) = (format!("{event}/sale"), json!({"action": "close"}));
-        self.client
-            .call_until_final(10, "PATCH", &sale, None, &close)
-            .await;
+        self.client.call_until_final(10, "PATCH", &sale, None, &close).await;
         if self.event.queue {
             self.join_closed(id).await;
         }
@@ -300,10 +260,7 @@ impl<D: Endpoint> BuyerClient<D> {
 
     /// A buyer tries to join the waiting room of an event whose sale was closed.
     async fn join_closed(&self, event: &str) {
-        let (endpoint, history) = (
-            self.client.endpoint().clone(),
-            self.client.history().clone(),
-        );
+        let (endpoint, history) = (self.client.endpoint().clone(), self.client.history().clone());
         let entropy = self.entropy ^ self.client.random().next();
         let buyer = Client::sign_in(endpoint, history, entropy, "latecomer", "buyer").await;
         let path = format!("/api/v1/queue/join?event_id={event}");
@@ -313,16 +270,8 @@ impl<D: Endpoint> BuyerClient<D> {
 
     /// A client without a token.
     pub(super) fn client_without_token(&self) -> Client<D> {
-        let (endpoint, history) = (
-            self.client.endpoint().clone(),
-            self.client.history().clone(),
-        );
+        let (endpoint, history) = (self.client.endpoint().clone(), self.client.history().clone());
         let entropy = self.entropy ^ self.client.random().next();
-        Client::new(
-            endpoint,
-            history,
-            entropy,
-            &format!("{}'s double", self.name()),
-        )
+        Client::new(endpoint, history, entropy, &format!("{}'s double", self.name()))
     }
 }

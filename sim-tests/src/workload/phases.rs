@@ -66,12 +66,7 @@ fn night(number: usize) -> Value {
 
 impl<D: Endpoint> PhasedTour<D> {
     /// Creates the first night.
-    pub async fn create(
-        endpoint: Arc<D>,
-        history: Arc<History>,
-        main: &EventOnSale,
-        entropy: u64,
-    ) -> Self {
+    pub async fn create(endpoint: Arc<D>, history: Arc<History>, main: &EventOnSale, entropy: u64) -> Self {
         let client = Client::sign_in(endpoint, history, entropy, "organizer", "organizer").await;
         let id = create(&client, "night-1", &night(1)).await;
         main.published.add(&id, NIGHT_CAPACITY);
@@ -97,13 +92,7 @@ impl<D: Endpoint> PhasedTour<D> {
     }
 
     /// A request of the organizer to a path behind `/api/v1/events`. `None` without a success.
-    pub async fn ask(
-        &self,
-        method: &str,
-        path: &str,
-        key: Option<&str>,
-        body: &Value,
-    ) -> Option<Value> {
+    pub async fn ask(&self, method: &str, path: &str, key: Option<&str>, body: &Value) -> Option<Value> {
         let path = format!("/api/v1/events{path}");
         let reply = self
             .organizer
@@ -124,9 +113,7 @@ impl<D: Endpoint> PhasedTour<D> {
     pub async fn add_night(&self, number: usize) -> Option<()> {
         let mut request = night(number);
         request["night_of"] = json!(self.id);
-        let created = self
-            .ask("POST", "", Some(&format!("night-{number}")), &request)
-            .await?;
+        let created = self.ask("POST", "", Some(&format!("night-{number}")), &request).await?;
         let id = created["event_id"].as_str()?;
         self.organizer.event.published.add(id, NIGHT_CAPACITY);
         lock(&self.nights).push(id.to_owned());
@@ -139,12 +126,9 @@ impl<D: Endpoint> PhasedTour<D> {
     }
 
     pub async fn add_phase(&self, mut request: Value, over_at: Duration) -> Option<SalePhase> {
-        request["admit_per_minute"] =
-            json!([60, 600][self.organizer.client.random().below(2) as usize]);
+        request["admit_per_minute"] = json!([60, 600][self.organizer.client.random().below(2) as usize]);
         let path = format!("/{}/phases", self.id);
-        let created = self
-            .ask("POST", &path, request["name"].as_str(), &request)
-            .await?;
+        let created = self.ask("POST", &path, request["name"].as_str(), &request).await?;
         Some(SalePhase {
             id: created["phase_id"].as_str()?.to_owned(),
             number: created["number"].as_u64()?,
@@ -153,21 +137,13 @@ impl<D: Endpoint> PhasedTour<D> {
     }
 
     /// A request to the route of a phase, or to one below it.
-    pub async fn ask_phase(
-        &self,
-        method: &str,
-        phase: &SalePhase,
-        below: &str,
-        body: &Value,
-    ) -> Option<Value> {
+    pub async fn ask_phase(&self, method: &str, phase: &SalePhase, below: &str, body: &Value) -> Option<Value> {
         let path = format!("/{}/phases/{}{below}", self.id, phase.number);
         self.ask(method, &path, None, body).await
     }
 
     pub async fn generated_codes(&self, phase: &SalePhase) -> Option<Vec<String>> {
-        let file = self
-            .exchange_file("GET", phase, "codes", String::new())
-            .await?;
+        let file = self.exchange_file("GET", phase, "codes", String::new()).await?;
         Some(file.lines().skip(1).map(str::to_owned).collect())
     }
 
@@ -180,32 +156,19 @@ impl<D: Endpoint> PhasedTour<D> {
     }
 
     /// For requests and answers that are not JSON.
-    async fn exchange_file(
-        &self,
-        method: &str,
-        phase: &SalePhase,
-        route: &str,
-        body: String,
-    ) -> Option<String> {
+    async fn exchange_file(&self, method: &str, phase: &SalePhase, route: &str, body: String) -> Option<String> {
         let client = &self.organizer.client;
         for _ in 0..TRIES {
             let request = Request::builder()
                 .method(method)
-                .uri(format!(
-                    "/api/v1/events/{}/phases/{}/{route}",
-                    self.id, phase.number
-                ))
+                .uri(format!("/api/v1/events/{}/phases/{}/{route}", self.id, phase.number))
                 .header("authorization", format!("Bearer {}", client.token))
                 .header("content-type", "text/csv")
                 .body(Bytes::from(body.clone()))
                 .expect("a well formed request");
-            let answer = client
-                .endpoint()
-                .exchange(client.random().next(), request)
-                .await;
+            let answer = client.endpoint().exchange(client.random().next(), request).await;
             let status = answer.as_ref().map(|it| it.status);
-            self.organizer
-                .note(&format!("phases, {method} {route}: {status:?}"));
+            self.organizer.note(&format!("phases, {method} {route}: {status:?}"));
             if let Some(200..300) = status {
                 return String::from_utf8(answer?.body.into()).ok();
             }
@@ -274,11 +237,7 @@ impl<D: Endpoint> Fan<'_, D> {
             tokio::time::sleep(left()).await;
             client.pause(0, 1_500).await;
         } else {
-            join(
-                self.buy(&keys[0], Some(token), 2),
-                self.buy(&keys[1], Some(token), 2),
-            )
-            .await;
+            join(self.buy(&keys[0], Some(token), 2), self.buy(&keys[1], Some(token), 2)).await;
         }
         self.buy(&keys[2], Some(token), 1).await
     }
@@ -363,9 +322,7 @@ impl<D: Endpoint> Fan<'_, D> {
             self.buyer.pay(&further, "pm_ok").await;
             Some(())
         };
-        join(self.buyer.resell(&order, LISTED_MS), buy_again)
-            .await
-            .1
+        join(self.buyer.resell(&order, LISTED_MS), buy_again).await.1
     }
 
     /// A request for standing places at the latest night. `seats_linearize` follows numbered seats neither to a new buyer nor through
@@ -390,9 +347,7 @@ impl<D: Endpoint> Fan<'_, D> {
         let mut wanted = json!({"event_id": night, "queue_token": token});
         match self.buyer.client.random().below(7) {
             0 => wanted["best_available"] = json!({"count": count}),
-            at @ (1 | 2) => {
-                wanted["general_admission"] = (at..at + count).map(|at| places(at, 1)).collect()
-            }
+            at @ (1 | 2) => wanted["general_admission"] = (at..at + count).map(|at| places(at, 1)).collect(),
             at => wanted["general_admission"] = json!([places(at, count)]),
         }
         wanted

@@ -22,22 +22,13 @@ impl<D: Endpoint> BuyerClient<D> {
         let Some(ticket) = shown["ticket_ids"][0].as_str() else {
             return;
         };
-        if let Some(file) = self
-            .download(&format!("{order}/apple-wallet"), &self.bearer())
-            .await
-        {
-            self.must_contain(
-                file.starts_with("PK"),
-                "an archive with the order's tickets",
-                ticket,
-            );
+        if let Some(file) = self.download(&format!("{order}/apple-wallet"), &self.bearer()).await {
+            self.must_contain(file.starts_with("PK"), "an archive with the order's tickets", ticket);
         }
         let google = format!("/api/v1/tickets/{ticket}/google-wallet");
         let link = self.client.call("GET", &google, None, &Value::Null).await;
         if let Reply::Answered(200, answer) = &link {
-            let signed = answer["url"]
-                .as_str()
-                .and_then(|url| url.strip_prefix(GOOGLE_LINK));
+            let signed = answer["url"].as_str().and_then(|url| url.strip_prefix(GOOGLE_LINK));
             let is_jwt = signed.is_some_and(|signed| signed.split('.').count() == 3);
             self.must(is_jwt, "a signed link to Google Wallet", link.clone());
         }
@@ -60,12 +51,9 @@ impl<D: Endpoint> BuyerClient<D> {
         let added = self.as_phone("POST", &registration, token, &push).await;
         let listed = self.as_phone("GET", &list, token, &Value::Null).await;
         // The list is linearizable. Status 204 means that the phone has no tickets.
-        if let (Reply::Answered(200 | 201, _), Reply::Answered(200 | 204, answer)) =
-            (&added, &listed)
-        {
+        if let (Reply::Answered(200 | 201, _), Reply::Answered(200 | 204, answer)) = (&added, &listed) {
             let mut tickets = answer["serialNumbers"].as_array().into_iter().flatten();
-            let is_listed =
-                tickets.any(|listed| listed == ticket) && answer["lastUpdated"].is_string();
+            let is_listed = tickets.any(|listed| listed == ticket) && answer["lastUpdated"].is_string();
             self.must(is_listed, "the ticket on the phone", listed.clone());
         }
         let pass = format!("{service}/passes/{PASS_TYPE}/{ticket}");
@@ -75,12 +63,10 @@ impl<D: Endpoint> BuyerClient<D> {
             self.must_contain(is_same, "an update of the same pass", ticket);
         }
         let log = json!({"logs": ["a simulated fault"]});
-        self.as_phone("POST", &format!("{service}/log"), token, &log)
-            .await;
+        self.as_phone("POST", &format!("{service}/log"), token, &log).await;
         // The others are told of changes until the end of the run.
         if self.client.random().percent(50) {
-            self.as_phone("DELETE", &registration, token, &Value::Null)
-                .await;
+            self.as_phone("DELETE", &registration, token, &Value::Null).await;
         }
     }
 
@@ -103,11 +89,7 @@ impl<D: Endpoint> BuyerClient<D> {
 
     /// Like `must`, for a file of a ticket.
     fn must_contain(&self, so: bool, what: &str, ticket: &str) {
-        self.must(
-            so,
-            &format!("{what} for {ticket}"),
-            Reply::Answered(200, Value::Null),
-        );
+        self.must(so, &format!("{what} for {ticket}"), Reply::Answered(200, Value::Null));
     }
 
     /// A file as text; `None` unless it is answered with status 200. The files in a pass are not compressed.

@@ -20,17 +20,10 @@ impl<D: Endpoint> BuyerClient<D> {
         let day = |number: u64| text::time(Timestamp(now + number * DAY_MS));
         let post = async |path: &str, key: Option<&str>, body: Value| {
             let path = format!("/api/v1/events{path}");
-            let reply = self
-                .client
-                .call_until_final(TRIES, "POST", &path, key, &body)
-                .await;
+            let reply = self.client.call_until_final(TRIES, "POST", &path, key, &body).await;
             self.note(&format!("postponement, POST {path}: {}", reply.code()));
             let is_valid = reply.code() != "BODY_INVALID";
-            self.must(
-                is_valid,
-                "a valid request about a postponement",
-                reply.clone(),
-            );
+            self.must(is_valid, "a valid request about a postponement", reply.clone());
             match reply {
                 Reply::Answered(200..300, answer) => Some(answer),
                 _ => None,
@@ -49,8 +42,7 @@ impl<D: Endpoint> BuyerClient<D> {
         let phase = json!({"name": "Presale", "opens_at": day(100), "ends_at": day(105), "admit_per_minute": 60});
         post(&format!("/{id}/phases"), Some("fair presale"), phase).await?;
 
-        let mut request =
-            json!({"starts_at": day(130 + DELAY_DAYS), "reason": "The square is closed."});
+        let mut request = json!({"starts_at": day(130 + DELAY_DAYS), "reason": "The square is closed."});
         let preview = format!("/{id}/postponements?check=true");
         let shown = post(&preview, None, request.clone()).await?;
         let expected = times(&shown, "moved_at")?;
@@ -58,11 +50,7 @@ impl<D: Endpoint> BuyerClient<D> {
         post(&format!("/{id}/postponements"), None, request.clone()).await?;
         let after = post(&preview, None, request).await?;
         let is_as_shown = times(&after, "at")? == expected;
-        self.must(
-            is_as_shown,
-            "the times of the preview",
-            Reply::Answered(200, after),
-        );
+        self.must(is_as_shown, "the times of the preview", Reply::Answered(200, after));
         Some(())
     }
 }

@@ -17,20 +17,13 @@ impl<D: Endpoint> BuyerClient<D> {
         let mut delivery = None;
         for decision in ["later", "release"] {
             let body = json!({ "orders": [order], "decision": decision });
-            let decided = self
-                .client
-                .call_until_final(TRIES, "POST", &path, None, &body)
-                .await;
+            let decided = self.client.call_until_final(TRIES, "POST", &path, None, &body).await;
             self.note(&format!("{decision} for {order}: {}", decided.code()));
             if let Reply::Answered(200, answer) = &decided {
                 let at = answer["delivered_at"].as_str();
                 delivery = delivery.or(at.map(str::to_owned));
                 let is_right = at.is_some() == (decision == "later");
-                self.must(
-                    is_right,
-                    "a delivery time for delayed tickets only",
-                    decided.clone(),
-                );
+                self.must(is_right, "a delivery time for delayed tickets only", decided.clone());
             }
         }
         self.try_rules(&path).await;
@@ -38,8 +31,7 @@ impl<D: Endpoint> BuyerClient<D> {
         let listed = self.client.call("GET", &path, None, &Value::Null).await;
         if let Reply::Answered(200, list) = &listed {
             // The list is linearizable. Concurrent sales of real processes share the house, and save the other threshold.
-            let has_rules =
-                !is_changed || THRESHOLDS.iter().any(|saved| list["threshold"] == *saved);
+            let has_rules = !is_changed || THRESHOLDS.iter().any(|saved| list["threshold"] == *saved);
             self.must(has_rules, "a list with a saved threshold", listed.clone());
             let has_time = delivery.is_none_or(|at| list["delivers_at"] == at);
             self.must(
@@ -56,14 +48,8 @@ impl<D: Endpoint> BuyerClient<D> {
         if let Reply::Answered(200, result) = &tried {
             let count = |of: &str, what: &str| result[of][what].as_u64();
             let listed = count("listed", "orders");
-            let is_part = listed.is_some()
-                && listed <= count("all", "orders")
-                && count("listed", "came") <= listed;
-            self.must(
-                is_part,
-                "a trial that lists a part of all orders",
-                tried.clone(),
-            );
+            let is_part = listed.is_some() && listed <= count("all", "orders") && count("listed", "came") <= listed;
+            self.must(is_part, "a trial that lists a part of all orders", tried.clone());
         }
     }
 

@@ -64,10 +64,7 @@ impl<D: Endpoint> BuyerClient<D> {
         let path = format!("/api/v1/events/{}/standby", self.event.small_id);
         for closed in [true, false] {
             let rules = json!({"closed": closed, "offer_minutes": 45});
-            let set = self
-                .client
-                .call_until_final(TRIES, "PATCH", &path, None, &rules)
-                .await;
+            let set = self.client.call_until_final(TRIES, "PATCH", &path, None, &rules).await;
             self.note(&format!("the standby list: {}", set.code()));
         }
         self.get(&format!("{path}/figures?list_from=1")).await;
@@ -119,23 +116,16 @@ impl<D: Endpoint> BuyerClient<D> {
         let mut offer = own.clone();
         offer["refund"] = json!({ "amount": refund });
         let resales = "/api/v1/resales";
-        let offered = self
-            .client
-            .call_until_final(TRIES, "POST", resales, None, &offer)
-            .await;
+        let offered = self.client.call_until_final(TRIES, "POST", resales, None, &offer).await;
         self.note(&format!("{} is sold on: {}", order.order, offered.code()));
         self.client.pause(wait_ms, wait_ms).await;
         if self.client.random().percent(25) {
             // They come after all, perhaps while somebody is buying the seat.
-            let [event, code] =
-                ["event_id", "code"].map(|it| shown[it].as_str().unwrap_or_default());
+            let [event, code] = ["event_id", "code"].map(|it| shown[it].as_str().unwrap_or_default());
             self.enter_other(event, code).await;
         }
         let back = format!("{resales}/withdraw");
-        let back = self
-            .client
-            .call_until_final(TRIES, "POST", &back, None, &own)
-            .await;
+        let back = self.client.call_until_final(TRIES, "POST", &back, None, &own).await;
         self.note(&format!("{} is wanted back: {}", order.order, back.code()));
         self.reread(order).await;
     }
@@ -145,10 +135,7 @@ impl<D: Endpoint> BuyerClient<D> {
         let path = format!("/api/v1/events/{event}/standby");
         self.get(&path).await;
         let wish = json!({"count": 1});
-        let joined = self
-            .client
-            .call_until_final(TRIES, "POST", &path, None, &wish)
-            .await;
+        let joined = self.client.call_until_final(TRIES, "POST", &path, None, &wish).await;
         self.note(&format!("{} waits: {}", self.name(), joined.code()));
         for _ in 0..LOOKS {
             let own = "/api/v1/standby";

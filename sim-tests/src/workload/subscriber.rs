@@ -63,10 +63,7 @@ impl<D: Endpoint> Subscriber<D> {
         let new = json!({"url": RECEIVER_URL, "types": SUBSCRIBED_TYPES, "event_id": event});
         let view = loop {
             client.pause(200, 3_000).await;
-            match client
-                .call("POST", WEBHOOKS, Some("the-webhook"), &new)
-                .await
-            {
+            match client.call("POST", WEBHOOKS, Some("the-webhook"), &new).await {
                 Reply::Answered(200 | 201, view) => break view,
                 _ if client.endpoint().elapsed() >= until => return None,
                 _ => {}
@@ -94,10 +91,7 @@ impl<D: Endpoint> Subscriber<D> {
         match self.client.random().below(8) {
             0 => self.post("secret/rotate", key, &Value::Null).await,
             1 => self.post("test", key, &Value::Null).await,
-            2 => {
-                self.post("replay", key, &json!({"cursor": self.from}))
-                    .await
-            }
+            2 => self.post("replay", key, &json!({"cursor": self.from})).await,
             3 => self.add_and_delete_another(key).await,
             4 | 5 => self.look_and_resend(key).await,
             _ => _ = self.end_pause(key).await,
@@ -197,8 +191,5 @@ impl<D: Endpoint> Subscriber<D> {
 }
 
 fn path_of(view: &Value) -> String {
-    format!(
-        "{WEBHOOKS}/{}",
-        view["webhook_id"].as_str().unwrap_or_default()
-    )
+    format!("{WEBHOOKS}/{}", view["webhook_id"].as_str().unwrap_or_default())
 }

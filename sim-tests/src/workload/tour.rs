@@ -72,18 +72,13 @@ impl<D: Endpoint> Tour<D> {
             1 => self.serve_at_counter().await,
             _ => self.resell().await,
         };
-        self.clerk.note(&format!(
-            "the tour's story is complete: {}",
-            ended.is_some()
-        ));
+        self.clerk
+            .note(&format!("the tour's story is complete: {}", ended.is_some()));
     }
 
     async fn fan(&self, name: &str) -> BuyerClient<D> {
         BuyerClient {
-            client: self
-                .clerk
-                .sign_in_as(&format!("fan of {name}"), "buyer")
-                .await,
+            client: self.clerk.sign_in_as(&format!("fan of {name}"), "buyer").await,
             event: self.clerk.event.clone(),
             entropy: self.clerk.entropy,
             pass: String::new(),
@@ -92,10 +87,7 @@ impl<D: Endpoint> Tour<D> {
 
     /// One place in each section. The first one becomes the home of a new buyer.
     fn places(&self, sections: &[&str]) -> Value {
-        let places: Vec<_> = sections
-            .iter()
-            .map(|it| json!({"section": it, "count": 1}))
-            .collect();
+        let places: Vec<_> = sections.iter().map(|it| json!({"section": it, "count": 1})).collect();
         json!({"event_id": self.id, "general_admission": places})
     }
 
@@ -104,10 +96,7 @@ impl<D: Endpoint> Tour<D> {
         let buy = |sections: [&'static str; 2]| async move {
             let (fan, mut wanted) = (self.fan(sections[0]).await, self.places(&sections[..1]));
             wanted["voucher"] = json!(CODE);
-            let (first, mut wanted) = (
-                fan.reserve("tour 1", &wanted).await?,
-                self.places(&sections),
-            );
+            let (first, mut wanted) = (fan.reserve("tour 1", &wanted).await?, self.places(&sections));
             wanted["replaces"] = json!(first.order);
             let order = fan.reserve("tour 2", &wanted).await?;
             (fan.pay(&order, "pm_card_tour").await == "200").then_some(())
@@ -137,17 +126,10 @@ impl<D: Endpoint> Tour<D> {
         let reserved = clerk.post(OFFICE, Some("tour split"), both.clone()).await?;
         let split = format!("{OFFICE}/{}/split", reserved["order_id"].as_str()?);
         clerk
-            .post(
-                &split,
-                Some("tour split"),
-                json!({"seats": [true, false], "name": "A"}),
-            )
+            .post(&split, Some("tour split"), json!({"seats": [true, false], "name": "A"}))
             .await;
         let order = clerk.take_money("tour cash", &both, "cash").await?;
-        let (tickets, path) = (
-            clerk.tickets(&order).await?,
-            format!("{OFFICE}/{}", order.order),
-        );
+        let (tickets, path) = (clerk.tickets(&order).await?, format!("{OFFICE}/{}", order.order));
         clerk
             .post(
                 &format!("{path}/split"),
@@ -182,10 +164,7 @@ impl<D: Endpoint> Tour<D> {
 
     /// Seller, seat and new buyer are in three shards. The new buyer then returns the ticket.
     async fn resell(&self) -> Option<()> {
-        for (home, route, field) in [
-            ("North", "resales", "resale_refund"),
-            ("East", "returns", "refund"),
-        ] {
+        for (home, route, field) in [("North", "resales", "resale_refund"), ("East", "returns", "refund")] {
             let fan = self.fan(home).await;
             let order = fan.reserve("tour", &self.places(&[home, "West"])).await?;
             fan.pay(&order, "pm_ok").await;
@@ -204,10 +183,7 @@ impl<D: Endpoint> Tour<D> {
 
 impl<D: Endpoint> BuyerClient<D> {
     async fn post(&self, path: &str, key: Option<&str>, body: Value) -> Option<Value> {
-        let reply = self
-            .client
-            .call_until_final(TRIES, "POST", path, key, &body)
-            .await;
+        let reply = self.client.call_until_final(TRIES, "POST", path, key, &body).await;
         self.note(&format!("the tour, {path}: {}", reply.code()));
         granted(reply)
     }
@@ -223,10 +199,7 @@ impl<D: Endpoint> BuyerClient<D> {
     /// In the order of the legs.
     async fn tickets(&self, order: &Success) -> Option<Vec<String>> {
         let shown = self
-            .read(&format!(
-                "/api/v1/orders/{}?consistency=linearizable",
-                order.order
-            ))
+            .read(&format!("/api/v1/orders/{}?consistency=linearizable", order.order))
             .await?;
         Some(read_success(SuccessKind::Paid, &shown).tickets).filter(|it| !it.is_empty())
     }

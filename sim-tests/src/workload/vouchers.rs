@@ -66,12 +66,7 @@ impl<D: Endpoint> BuyerClient<D> {
             "the price with the code",
             Reply::Answered(201, json!({"amount": order.amount})),
         );
-        if order
-            .order
-            .as_bytes()
-            .last()
-            .is_some_and(|digit| digit % 3 == 0)
-        {
+        if order.order.as_bytes().last().is_some_and(|digit| digit % 3 == 0) {
             self.change_buyer_and_cancel(&order).await;
             return;
         }
@@ -90,20 +85,11 @@ impl<D: Endpoint> BuyerClient<D> {
 
     /// The buyer signs in with another account, which gets the order with its code, and then gives it up.
     async fn change_buyer_and_cancel(&self, order: &Success) {
-        let other = self
-            .sign_in_as(&format!("{} at work", self.name()), "buyer")
-            .await;
+        let other = self.sign_in_as(&format!("{} at work", self.name()), "buyer").await;
         let path = format!("/api/v1/orders/{}/buyer", order.order);
         let change = json!({ "token": other.token });
-        let reply = self
-            .client
-            .call_until_final(TRIES, "POST", &path, None, &change)
-            .await;
-        self.note(&format!(
-            "{} gets another buyer: {}",
-            order.order,
-            reply.code()
-        ));
+        let reply = self.client.call_until_final(TRIES, "POST", &path, None, &change).await;
+        self.note(&format!("{} gets another buyer: {}", order.order, reply.code()));
         let Reply::Answered(200, changed) = &reply else {
             return self.cancel(order).await;
         };
@@ -111,19 +97,14 @@ impl<D: Endpoint> BuyerClient<D> {
             "/api/v1/orders/{}/hold",
             changed["order_id"].as_str().unwrap_or_default()
         );
-        other
-            .call_until_final(TRIES, "DELETE", &path, None, &Value::Null)
-            .await;
+        other.call_until_final(TRIES, "DELETE", &path, None, &Value::Null).await;
     }
 
     /// `null` removes the order's code.
     async fn use_code(&self, order: &Success, code: Value) -> Reply {
         let path = format!("/api/v1/orders/{}/voucher", order.order);
         let used = json!({ "code": code });
-        let reply = self
-            .client
-            .call_until_final(TRIES, "POST", &path, None, &used)
-            .await;
+        let reply = self.client.call_until_final(TRIES, "POST", &path, None, &used).await;
         self.note(&format!("{} uses {code}: {}", self.name(), reply.code()));
         reply
     }

@@ -42,11 +42,7 @@ pub async fn work(world: Arc<World>, event: EventOnSale, history: Arc<History>) 
 
 /// Everyone with a valid ticket knows where the event takes place, however often that was changed. No mail is due any more.
 pub fn check_news(world: &World) {
-    let Some(running) = world
-        .members()
-        .into_iter()
-        .find_map(|node| world.running_node(node))
-    else {
+    let Some(running) = world.members().into_iter().find_map(|node| world.running_node(node)) else {
         return;
     };
     repeated_mails::check(world, &running);
@@ -90,12 +86,7 @@ pub(super) struct Person {
 }
 
 impl Person {
-    pub fn new(
-        world: &Arc<World>,
-        history: &Arc<History>,
-        event: &EventOnSale,
-        name: &str,
-    ) -> Self {
+    pub fn new(world: &Arc<World>, history: &Arc<History>, event: &EventOnSale, name: &str) -> Self {
         Self {
             client: Client::new(world.clone(), history.clone(), world.scenario.entropy, name),
             event: event.clone(),
@@ -172,10 +163,7 @@ impl Person {
     }
 
     async fn await_code(&self, email: &str, id: &Value) -> Option<String> {
-        let sign_in = id
-            .as_str()
-            .and_then(catalogue::text::parse_id)
-            .map(SignInId)?;
+        let sign_in = id.as_str().and_then(catalogue::text::parse_id).map(SignInId)?;
         for _ in 0..240 {
             let is_removed = self.is_mail_removed(sign_in);
             if let Some(code) = self.world.mailbox.code(email) {
@@ -213,10 +201,7 @@ impl Person {
         let enter = |code: &str| json!({ "sign_in_id": id, "code": code });
         let mut counted = 0;
         for _ in 0..CODE_TRIES * 3 {
-            let reply = self
-                .client
-                .call("POST", SESSIONS, None, &enter(wrong))
-                .await;
+            let reply = self.client.call("POST", SESSIONS, None, &enter(wrong)).await;
             let is_over = counted >= CODE_TRIES;
             counted += u8::from(reply.code() == "CODE_WRONG");
             if is_over {
@@ -225,11 +210,7 @@ impl Person {
         }
         if counted >= CODE_TRIES {
             let reply = self.client.call("POST", SESSIONS, None, &enter(code)).await;
-            self.forbidden(
-                "the right code after too many wrong ones",
-                reply,
-                "CODE_EXPIRED",
-            );
+            self.forbidden("the right code after too many wrong ones", reply, "CODE_EXPIRED");
         }
     }
 
@@ -242,10 +223,7 @@ impl Person {
         let Reply::Answered(201, session) = started else {
             return;
         };
-        let again = self
-            .client
-            .call("POST", SESSIONS, Some("second"), &enter)
-            .await;
+        let again = self.client.call("POST", SESSIONS, Some("second"), &enter).await;
         self.forbidden("a code that was used", again, "CODE_EXPIRED");
         let ends = ["/api/v1/me/session", "/api/v1/me/sessions", "/api/v1/me"];
         let end = ends[self.client.random().below(3) as usize];
@@ -274,10 +252,7 @@ impl Person {
             passing_on::receive(&self.with_token(token), &email, &self.event).await;
         }
         for _ in 0..TRIES {
-            let ended = self
-                .client
-                .call_as(token, "DELETE", end, None, &Value::Null)
-                .await;
+            let ended = self.client.call_as(token, "DELETE", end, None, &Value::Null).await;
             if matches!(ended, Reply::Answered(204, _)) {
                 self.world.fault_counts.count("a session is ended");
                 tokio::time::sleep(ENDED_EVERYWHERE).await;
@@ -310,9 +285,7 @@ impl Person {
             let is_finished = self.is_mail_finished(id);
             if self.world.mailbox.has_tickets(&email, "") {
                 self.world.fault_counts.count("a ticket is mailed");
-                self.world
-                    .lock(&self.world.ticket_holders)
-                    .push((email, id));
+                self.world.lock(&self.world.ticket_holders).push((email, id));
                 return repeated_mails::ask_again(&self.world, &self.with_token(token), id).await;
             }
             if is_finished {
@@ -329,9 +302,7 @@ impl Person {
         self.world.members().into_iter().any(|node| {
             let running = self.world.running_node(node);
             // A node that lags has not opened an added shard yet.
-            let replica = running
-                .as_ref()
-                .and_then(|it| it.replicas.ledgers.get(id.home()));
+            let replica = running.as_ref().and_then(|it| it.replicas.ledgers.get(id.home()));
             replica.is_some_and(|replica| {
                 replica.read(|ledger, _, _| {
                     let order = ledger.order(id);

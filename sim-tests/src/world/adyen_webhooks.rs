@@ -17,23 +17,16 @@ use crate::seed::Stream;
 const BATCH_MAX: u64 = 6;
 
 /// Runs as long as the world.
-pub async fn deliver(
-    world: Weak<World>,
-    adyen: Arc<Adyen>,
-    mut queue: mpsc::UnboundedReceiver<Notification>,
-) {
+pub async fn deliver(world: Weak<World>, adyen: Arc<Adyen>, mut queue: mpsc::UnboundedReceiver<Notification>) {
     let (outbox, due) = mpsc::unbounded_channel();
     tokio::spawn(send_batches(world.clone(), adyen.clone(), due));
     let mut random = None;
     while let Some(notification) = queue.recv().await {
         let Some(world) = world.upgrade() else { return };
-        let random =
-            random.get_or_insert_with(|| Stream::new(world.scenario.entropy, "adyen's events"));
+        let random = random.get_or_insert_with(|| Stream::new(world.scenario.entropy, "adyen's events"));
         let bad = world.scenario.webhook_fault_percent;
         let twice = random.percent(bad);
-        world
-            .fault_counts
-            .count_many("35 a webhook is repeated", twice.into());
+        world.fault_counts.count_many("35 a webhook is repeated", twice.into());
         for copy in 0..=u8::from(twice) {
             let longest_ms = match (random.percent(bad), copy) {
                 (false, _) => 200,
@@ -44,8 +37,7 @@ pub async fn deliver(
             world
                 .fault_counts
                 .count_many("35 a webhook is late", (longest_ms > 200).into());
-            let (adyen, outbox, notification) =
-                (adyen.clone(), outbox.clone(), notification.clone());
+            let (adyen, outbox, notification) = (adyen.clone(), outbox.clone(), notification.clone());
             tokio::spawn(async move {
                 adyen.wait(1, longest_ms).await;
                 // The receiver lives as long as the world.
@@ -55,11 +47,7 @@ pub async fn deliver(
     }
 }
 
-async fn send_batches(
-    world: Weak<World>,
-    adyen: Arc<Adyen>,
-    mut due: mpsc::UnboundedReceiver<Notification>,
-) {
+async fn send_batches(world: Weak<World>, adyen: Arc<Adyen>, mut due: mpsc::UnboundedReceiver<Notification>) {
     let mut number = 0;
     while let Some(first) = due.recv().await {
         let Some(world) = world.upgrade() else { return };
@@ -80,12 +68,7 @@ async fn send_batches(
 }
 
 /// Adyen repeats a webhook for weeks. One that is never accepted keeps the run from settling.
-async fn send_until_accepted(
-    world: Arc<World>,
-    adyen: Arc<Adyen>,
-    batch: Vec<Notification>,
-    random: Stream,
-) {
+async fn send_until_accepted(world: Arc<World>, adyen: Arc<Adyen>, batch: Vec<Notification>, random: Stream) {
     let events: Vec<_> = batch.iter().map(|it| it.event.clone()).collect();
     let send = async |body: Vec<u8>| {
         let request = Request::post(format!("/webhooks/payments/{SECOND}"))

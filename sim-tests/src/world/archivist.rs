@@ -26,11 +26,7 @@ const PROPOSE_WITHIN: Duration = Duration::from_secs(3);
 const ORDERS: u64 = 2;
 
 /// `None` in runs without the archive.
-pub async fn create_event(
-    world: &Arc<World>,
-    history: &Arc<History>,
-    main: &EventOnSale,
-) -> Option<PastEvent<World>> {
+pub async fn create_event(world: &Arc<World>, history: &Arc<History>, main: &EventOnSale) -> Option<PastEvent<World>> {
     let scenario = &world.scenario;
     if !scenario.has_archive() {
         return None;
@@ -56,10 +52,7 @@ pub async fn work(world: Arc<World>, event: Option<PastEvent<World>>) {
     let rounds = world.scenario.archive_rounds;
     for round in 1..=rounds {
         let pause_ms = world.scenario.duration_ms / (2 * rounds);
-        tokio::time::sleep(Duration::from_millis(
-            random.between(pause_ms / 2, pause_ms),
-        ))
-        .await;
+        tokio::time::sleep(Duration::from_millis(random.between(pause_ms / 2, pause_ms))).await;
         let before = event.read(order).await;
         let late_capture = capture_of(&world, order, random.next());
         let is_archived = if random.percent(40) {
@@ -79,12 +72,7 @@ pub async fn work(world: Arc<World>, event: Option<PastEvent<World>>) {
             && let Some(running) = world.running_member(random.next())
         {
             let (client, bytes) = (running.node.client(), proto::encode_command(&command));
-            let propose = async move {
-                client
-                    .propose(id.home().0.into(), bytes, PROPOSE_WITHIN)
-                    .await
-                    .is_ok()
-            };
+            let propose = async move { client.propose(id.home().0.into(), bytes, PROPOSE_WITHIN).await.is_ok() };
             running.run_inside(propose).await;
         }
         match random.below(4) {
@@ -100,23 +88,19 @@ pub async fn work(world: Arc<World>, event: Option<PastEvent<World>>) {
 fn capture_of(world: &World, order: &Success, at: u64) -> Option<(OrderId, Command)> {
     let id = parse_order(&order.order)?;
     let running = world.running_member(at)?;
-    running
-        .replicas
-        .ledgers
-        .get(id.home())?
-        .read(|ledger, _, _| {
-            let attempt = ledger.order(id).filter(|order| order.is_paid())?.attempts;
-            let paid = ledger.attempt(id, attempt).filter(|paid| paid.captured)?;
-            let reference = paid.reference.clone();
-            let command = Command::RecordPayment {
-                order: id,
-                step: PaymentStep::Capture,
-                attempt,
-                opened_s: Some(paid.opened_s.seconds()),
-                result: PaymentResult::Done { reference },
-            };
-            Some((id, command))
-        })
+    running.replicas.ledgers.get(id.home())?.read(|ledger, _, _| {
+        let attempt = ledger.order(id).filter(|order| order.is_paid())?.attempts;
+        let paid = ledger.attempt(id, attempt).filter(|paid| paid.captured)?;
+        let reference = paid.reference.clone();
+        let command = Command::RecordPayment {
+            order: id,
+            step: PaymentStep::Capture,
+            attempt,
+            opened_s: Some(paid.opened_s.seconds()),
+            result: PaymentResult::Done { reference },
+        };
+        Some((id, command))
+    })
 }
 
 /// Whether no event is in the archive or on its way there or back, as far as this node knows.
@@ -133,9 +117,7 @@ pub fn is_all_live(running: &RunningNode) -> bool {
 pub async fn restore_all(running: &RunningNode) {
     let archived: Vec<_> = running.replicas.catalogue.read(|catalogue, _, _| {
         let events = catalogue.archive().events();
-        events
-            .map(|archived| (archived.event, archived.seal))
-            .collect()
+        events.map(|archived| (archived.event, archived.seal)).collect()
     });
     for (event, seal) in archived {
         let command = ArchiveCommand::BeginRestore {
@@ -145,12 +127,7 @@ pub async fn restore_all(running: &RunningNode) {
         };
         let bytes = catalogue::codec::encode_command(&CatalogueCommand::Archive(command));
         let client = running.node.client();
-        let propose = async move {
-            client
-                .propose(SYSTEM.0.into(), bytes, PROPOSE_WITHIN)
-                .await
-                .is_ok()
-        };
+        let propose = async move { client.propose(SYSTEM.0.into(), bytes, PROPOSE_WITHIN).await.is_ok() };
         running.run_inside(propose).await;
     }
 }

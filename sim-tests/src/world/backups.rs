@@ -62,9 +62,7 @@ async fn take(world: &World, history: &History, at: u64) -> Option<u64> {
         .collect();
     let running = world.running_member(at)?;
     let node = running.node.clone();
-    let pulled = running
-        .run_inside(async move { pull(&node).await })
-        .await??;
+    let pulled = running.run_inside(async move { pull(&node).await }).await??;
     probes::without_counting(|| judge(world, pulled, &paid))
 }
 
@@ -94,10 +92,7 @@ async fn pull(node: &Node) -> Option<BTreeMap<u32, Pulled>> {
     for (group, upto) in second {
         let waited = node.client().wait_applied(group, upto, TIMEOUT).await;
         waited.ok()?;
-        let (mut log, mut next) = (
-            Vec::new(),
-            bases[&group].as_ref().map_or(0, |base| base.next),
-        );
+        let (mut log, mut next) = (Vec::new(), bases[&group].as_ref().map_or(0, |base| base.next));
         while next <= upto {
             let more = node.backup_entries(group, next, upto, PIECE_BYTES).ok()?;
             next = more.last()?.at.index + 1;
@@ -126,15 +121,7 @@ fn judge(world: &World, pulled: BTreeMap<u32, Pulled>, paid: &[OrderId]) -> Opti
     let wrong = |found: String| world.report_violation("backup_is_consistent", found);
     let mut restored = Restored::empty(pulled.keys().next_back().map_or(0, |last| *last as u16));
     let mut ahead = BTreeMap::new();
-    for (
-        group,
-        Pulled {
-            base,
-            mut log,
-            first,
-        },
-    ) in pulled
-    {
+    for (group, Pulled { base, mut log, first }) in pulled {
         if !base.is_empty()
             && let Err(error) = restored.load_snapshot(CLUSTER, group, base.into())
         {
@@ -151,8 +138,7 @@ fn judge(world: &World, pulled: BTreeMap<u32, Pulled>, paid: &[OrderId]) -> Opti
         }
         ahead.insert(group, rest);
     }
-    let entries =
-        |restored: &Restored| -> u64 { restored.groups.values().map(|group| group.next()).sum() };
+    let entries = |restored: &Restored| -> u64 { restored.groups.values().map(|group| group.next()).sum() };
     let before = entries(&restored);
     match cut::make_consistent(&mut restored, &ahead) {
         // Shards were added meanwhile, and this node has not opened them yet.
@@ -166,8 +152,7 @@ fn judge(world: &World, pulled: BTreeMap<u32, Pulled>, paid: &[OrderId]) -> Opti
     restored.invariant_violation().into_iter().for_each(wrong);
     for order in paid {
         let home = restored.replicas.ledgers.get(order.home())?;
-        let sold =
-            home.read(|ledger, _, _| ledger.order(*order).is_some_and(|order| order.is_sold()));
+        let sold = home.read(|ledger, _, _| ledger.order(*order).is_some_and(|order| order.is_sold()));
         let has_dropped = home.read(|ledger, _, _| ledger.drops() > 0);
         let is_archived = has_dropped && world.archivable_orders().contains(order) && {
             let catalogue = &restored.replicas.catalogue;

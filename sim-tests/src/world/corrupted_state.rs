@@ -16,9 +16,7 @@ use bytes::Bytes;
 use cluster::SYSTEM_GROUP;
 use ledger::command::{HoldLeg, Want};
 use ledger::payments::{RecordRefunds, RefundStatus, ReportedRefund};
-use ledger::{
-    Acceptance, BuyerId, Command, Ledger, LegKey, OrderId, SectionNo, ShardId, Stamp, Timestamp,
-};
+use ledger::{Acceptance, BuyerId, Command, Ledger, LegKey, OrderId, SectionNo, ShardId, Stamp, Timestamp};
 use people::PeopleCommand;
 use raft_node::feed::Facts;
 use raft_node::{GroupStatus, Quarantine};
@@ -52,14 +50,8 @@ enum Course {
 const COURSES: [(Course, &str); 4] = [
     (Course::Plain, "corrupted state: nothing else"),
     (Course::Restart, "corrupted state: a snapshot and a restart"),
-    (
-        Course::VotersReturn,
-        "corrupted state: no majority until voters return",
-    ),
-    (
-        Course::OperatorChooses,
-        "corrupted state: an operator chooses",
-    ),
+    (Course::VotersReturn, "corrupted state: no majority until voters return"),
+    (Course::OperatorChooses, "corrupted state: an operator chooses"),
 ];
 
 struct Case<'a> {
@@ -76,11 +68,7 @@ pub async fn run(world: &Arc<World>, history: &History) -> Option<Violation> {
     let core = world.running_member(0)?;
     let mut strays = stray_commands(&core);
     let (what, group, command) = strays.swap_remove(choose(strays.len()));
-    let seen = core
-        .node
-        .status()
-        .into_iter()
-        .find(|it| it.group == group)?;
+    let seen = core.node.status().into_iter().find(|it| it.group == group)?;
     let machine = |id: &u64| *id as usize - 1;
     let mut voters: Vec<usize> = seen.voters.iter().map(machine).collect();
     let leader = world.leader(group).filter(|_| voters.len() >= 3)?;
@@ -97,9 +85,7 @@ pub async fn run(world: &Arc<World>, history: &History) -> Option<Violation> {
     voters.retain(|node| *node != victim);
     let row = format!("{what}, {role}, {how}; group {group}, node {}", victim + 1);
     history.note(&row);
-    [what, role, how]
-        .into_iter()
-        .for_each(|row| world.count(row));
+    [what, role, how].into_iter().for_each(|row| world.count(row));
     let case = Case {
         world,
         group,
@@ -212,18 +198,10 @@ impl Case<'_> {
             let sound = self.voters[down.len()];
             self.await_halt(sound).await?;
             // A quarantined leader sends no snapshot, so a voter that needs one cannot decide.
-            let is_purged = |node: &usize| {
-                self.status(*node)
-                    .is_ok_and(|it| it.snapshot_index > shortest_log)
-            };
-            if course == Course::OperatorChooses
-                || self.voters.iter().chain([&victim]).any(is_purged)
-            {
+            let is_purged = |node: &usize| self.status(*node).is_ok_and(|it| it.snapshot_index > shortest_log);
+            if course == Course::OperatorChooses || self.voters.iter().chain([&victim]).any(is_purged) {
                 let choice = json!({"group": group, "node": sound + 1});
-                within(EVENTUALLY, async || {
-                    self.ask("trust-replica", &choice).await.map(drop)
-                })
-                .await?;
+                within(EVENTUALLY, async || self.ask("trust-replica", &choice).await.map(drop)).await?;
                 within(EVENTUALLY, async || self.serves(victim)).await?;
             }
             down.iter().for_each(|node| world.restart(*node));
@@ -231,14 +209,9 @@ impl Case<'_> {
         within(EVENTUALLY, async || self.is_repaired().await).await?;
 
         let log = &world.injector.log;
-        let is_expected = |(node, of, _): &(usize, u32, u64)| {
-            *of == group && (*node == victim || !down.is_empty())
-        };
+        let is_expected = |(node, of, _): &(usize, u32, u64)| *of == group && (*node == victim || !down.is_empty());
         if let Some((node, group, _)) = log.quarantines().iter().find(|it| !is_expected(it)) {
-            return Err(format!(
-                "node {} was quarantined in group {group}",
-                node + 1
-            ));
+            return Err(format!("node {} was quarantined in group {group}", node + 1));
         }
         log.raft_violations().pop().map_or(Ok(()), Err)
     }
@@ -247,22 +220,16 @@ impl Case<'_> {
         let (running, group) = (self.running(self.victim)?, self.group);
         // Any entry lets the stray command take effect.
         let command = match group {
-            SYSTEM_GROUP => catalogue::codec::encode_people_command(
-                None,
-                &PeopleCommand::EndSessions {
-                    person: BuyerId(0xbad),
-                },
-            ),
+            SYSTEM_GROUP => {
+                catalogue::codec::encode_people_command(None, &PeopleCommand::EndSessions { person: BuyerId(0xbad) })
+            }
             _ => proto::encode_command(&Command::Tick),
         };
         let node = running.node.clone();
         let save = async move {
             let (client, limit) = (node.client(), Duration::from_secs(5));
             let committed = client.propose(group, command, limit).await.ok()?;
-            client
-                .wait_applied(group, committed.index, limit)
-                .await
-                .ok()?;
+            client.wait_applied(group, committed.index, limit).await.ok()?;
             node.rewrite_snapshot(group).await.ok()
         };
         // It fails if a check comes first.
@@ -291,10 +258,7 @@ impl Case<'_> {
             Some(ledger) => ledger.is_discarded(),
             None => running.replicas.people.is_discarded(),
         };
-        let is_exported = running
-            .node
-            .backup_entries(self.group, u64::MAX, 0, 1)
-            .is_ok();
+        let is_exported = running.node.backup_entries(self.group, u64::MAX, 0, 1).is_ok();
         if status.halt.is_some() && (is_exported || !is_hidden) {
             Err("it serves its state in the quarantine".to_owned())
         } else {
@@ -326,10 +290,7 @@ impl Case<'_> {
             for node in [self.victim, sound] {
                 let stage = self.status(node)?.halt.and_then(|halt| halt.quarantine);
                 if stage != Some(Quarantine::NoMajority) {
-                    return Err(format!(
-                        "without a majority, node {} is at {stage:?}",
-                        node + 1
-                    ));
+                    return Err(format!("without a majority, node {} is at {stage:?}", node + 1));
                 }
             }
             Ok(())
@@ -346,11 +307,7 @@ impl Case<'_> {
         }
         let digest = |node| {
             let all = self.running(node)?.node.status_with_digests();
-            Ok::<_, String>(
-                all.into_iter()
-                    .find(|it| it.group == self.group)
-                    .map(|it| it.digest),
-            )
+            Ok::<_, String>(all.into_iter().find(|it| it.group == self.group).map(|it| it.digest))
         };
         if digest(self.victim)? != digest(sound)? {
             return Err("its state differs".to_owned());
@@ -383,27 +340,18 @@ impl Case<'_> {
     }
 
     /// Posts to the operators' API of a running core node.
-    async fn ask(
-        &self,
-        route: &str,
-        body: &serde_json::Value,
-    ) -> Result<serde_json::Value, String> {
+    async fn ask(&self, route: &str, body: &serde_json::Value) -> Result<serde_json::Value, String> {
         let mut members = self.world.members().into_iter();
         let at = members.position(|node| self.world.running_node(node).is_some());
         let request = Request::post(format!("/operator/admin/{route}"))
             .header("content-type", "application/json")
             .body(Bytes::from(body.to_string()))
             .expect("a well formed request");
-        let answer = self
-            .world
-            .exchange(at.ok_or("no core node")? as u64, request);
+        let answer = self.world.exchange(at.ok_or("no core node")? as u64, request);
         let answer = answer.await.ok_or("no answer")?;
         match answer.status {
             200 => serde_json::from_slice(&answer.body).map_err(|error| error.to_string()),
-            status => Err(format!(
-                "{route}: {status} {}",
-                String::from_utf8_lossy(&answer.body)
-            )),
+            status => Err(format!("{route}: {status} {}", String::from_utf8_lossy(&answer.body))),
         }
     }
 

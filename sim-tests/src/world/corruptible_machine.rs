@@ -3,9 +3,7 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-use raft_node::machine::{
-    Entry, Facts, FrozenState, Machine, PartReader, RestoreError, UnsupportedEntry,
-};
+use raft_node::machine::{Entry, Facts, FrozenState, Machine, PartReader, RestoreError, UnsupportedEntry};
 
 use super::machine::ProcessState;
 

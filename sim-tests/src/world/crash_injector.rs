@@ -9,9 +9,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use ledger::outcome::Rejection;
 use ledger::{BuyerId, Command, Ledger, OrderId, ShardId, Timestamp};
-use raft_node::entry_observer::{
-    AppliedEntry, AppliedProposal, EntryObserver, ProposedEntry, RestoredState,
-};
+use raft_node::entry_observer::{AppliedEntry, AppliedProposal, EntryObserver, ProposedEntry, RestoredState};
 use tokio::sync::mpsc;
 
 use super::World;
@@ -174,12 +172,7 @@ impl CrashInjector {
                         tokio::time::sleep(after).await;
                         let mut inner = injector.lock();
                         if let Some(kill) = inner.delayed_kills.remove(&kill) {
-                            injector.inject(
-                                &mut inner,
-                                kill.victim,
-                                &kill.crashes,
-                                Moment::Appended,
-                            );
+                            injector.inject(&mut inner, kill.victim, &kill.crashes, Moment::Appended);
                         }
                     }
                     DelayedAction::Restart(node, after) => {
@@ -220,20 +213,9 @@ impl CrashInjector {
                 self.opened(&mut inner, open);
             }
             match &command {
-                Command::Deliver {
-                    from,
-                    first,
-                    messages,
-                } => {
-                    let delivered =
-                        inner
-                            .message_log
-                            .deliver(from.0.into(), group, *first, messages);
-                    touched.extend(
-                        delivered
-                            .into_iter()
-                            .map(|(id, kind)| (id, Step::Deliver(kind))),
-                    );
+                Command::Deliver { from, first, messages } => {
+                    let delivered = inner.message_log.deliver(from.0.into(), group, *first, messages);
+                    touched.extend(delivered.into_iter().map(|(id, kind)| (id, Step::Deliver(kind))));
                 }
                 Command::Acknowledge { to, through } => {
                     let delivered = inner.message_log.acknowledged(group, to.0.into(), *through);
@@ -241,16 +223,12 @@ impl CrashInjector {
                     touched.extend(delivered.into_iter().map(step));
                 }
                 Command::Tick => {
-                    read_replica(&world, node, group, |ledger| {
-                        touched.extend(inner.due_in(ledger, now))
-                    });
+                    read_replica(&world, node, group, |ledger| touched.extend(inner.due_in(ledger, now)));
                 }
                 command => touched.extend(Step::of(command)),
             }
         }
-        let commands = decoded(group, proposal.commands)
-            .into_iter()
-            .map(|it| (it, false));
+        let commands = decoded(group, proposal.commands).into_iter().map(|it| (it, false));
         self.disturb_messages(&mut inner, node, group, commands, Some(proposal.stamp.draw));
         let crashes = inner.matching(&touched, Moment::Appended);
         let Some((victim, crashes)) = self.resolve(&world, &inner, node, crashes) else {
@@ -274,11 +252,7 @@ impl CrashInjector {
         }
         let number = inner.next_delayed_kill;
         inner.next_delayed_kill += 1;
-        let kill = DelayedKill {
-            draw,
-            victim,
-            crashes,
-        };
+        let kill = DelayedKill { draw, victim, crashes };
         inner.delayed_kills.insert(number, kill);
         // The receiver outlives every node.
         let _ = self
@@ -297,15 +271,9 @@ impl CrashInjector {
         let group = applied.group;
         // The entry was applied before the delay had passed. The leader is killed nevertheless.
         let draw = applied.entry.stamp.draw;
-        let pending = inner
-            .delayed_kills
-            .iter()
-            .find(|(_, kill)| kill.draw == draw);
+        let pending = inner.delayed_kills.iter().find(|(_, kill)| kill.draw == draw);
         if let Some(number) = pending.map(|(number, _)| *number) {
-            let kill = inner
-                .delayed_kills
-                .remove(&number)
-                .expect("found a moment ago");
+            let kill = inner.delayed_kills.remove(&number).expect("found a moment ago");
             self.inject(&mut inner, kill.victim, &kill.crashes, Moment::Applied);
             return;
         }
@@ -320,23 +288,9 @@ impl CrashInjector {
                     touched.push((hold.leg.order, Step::RefuseLeg));
                 }
                 (_, Err(_)) => {}
-                (
-                    Command::Deliver {
-                        from,
-                        first,
-                        messages,
-                    },
-                    Ok(_),
-                ) => {
-                    let delivered =
-                        inner
-                            .message_log
-                            .deliver(from.0.into(), group, *first, messages);
-                    touched.extend(
-                        delivered
-                            .into_iter()
-                            .map(|(id, kind)| (id, Step::Deliver(kind))),
-                    );
+                (Command::Deliver { from, first, messages }, Ok(_)) => {
+                    let delivered = inner.message_log.deliver(from.0.into(), group, *first, messages);
+                    touched.extend(delivered.into_iter().map(|(id, kind)| (id, Step::Deliver(kind))));
                 }
                 (Command::Acknowledge { to, through }, Ok(_)) => {
                     let delivered = inner.message_log.acknowledged(group, to.0.into(), *through);
@@ -345,22 +299,13 @@ impl CrashInjector {
                     inner.message_log.forget(group, to.0.into(), *through);
                 }
                 (Command::Tick, Ok(_)) => {
-                    read_replica(&world, node, group, |ledger| {
-                        touched.extend(inner.swept_in(ledger))
-                    });
+                    read_replica(&world, node, group, |ledger| touched.extend(inner.swept_in(ledger)));
                 }
                 (command, Ok(_)) => touched.extend(Step::of(command)),
             }
         }
-        let is_deferred = |it: &Bytes| {
-            matches!(
-                proto::decode_outcome(it),
-                Ok(Ok(ledger::Acceptance::Deferred { .. }))
-            )
-        };
-        let commands = commands
-            .into_iter()
-            .zip(applied.outcomes.iter().map(is_deferred));
+        let is_deferred = |it: &Bytes| matches!(proto::decode_outcome(it), Ok(Ok(ledger::Acceptance::Deferred { .. })));
+        let commands = commands.into_iter().zip(applied.outcomes.iter().map(is_deferred));
         self.disturb_messages(&mut inner, node, group, commands, None);
         let crashes = inner.matching(&touched, Moment::Applied);
         if let Some((victim, crashes)) = self.resolve(&world, &inner, node, crashes) {
@@ -415,23 +360,14 @@ impl CrashInjector {
         Some((first, served.collect()))
     }
 
-    fn inject(
-        &self,
-        inner: &mut Inner,
-        victim: usize,
-        crashes: &[(OrderId, PlannedCrash)],
-        moment: Moment,
-    ) {
+    fn inject(&self, inner: &mut Inner, victim: usize, crashes: &[(OrderId, PlannedCrash)], moment: Moment) {
         let Some(world) = self.world() else { return };
         if inner.stopped || world.is_down(victim) {
             return;
         }
         inner.crash_count += 1;
         for (id, crash) in crashes {
-            *inner
-                .crash_counts
-                .entry((crash.step, crash.side, moment))
-                .or_default() += 1;
+            *inner.crash_counts.entry((crash.step, crash.side, moment)).or_default() += 1;
             if let Some(tracked) = inner.orders.get_mut(id) {
                 tracked.hit = true;
             }
@@ -452,11 +388,7 @@ impl CrashInjector {
 
 impl Inner {
     /// Removes the crashes that are planned for these steps.
-    fn matching(
-        &mut self,
-        touched: &[(OrderId, Step)],
-        moment: Moment,
-    ) -> Vec<(OrderId, PlannedCrash)> {
+    fn matching(&mut self, touched: &[(OrderId, Step)], moment: Moment) -> Vec<(OrderId, PlannedCrash)> {
         let mut matching = Vec::new();
         for (id, step) in touched {
             let Some(tracked) = self.orders.get_mut(id) else {

@@ -46,15 +46,7 @@ async fn call(client: &Client<World>, host: &str, path: &str, token: &str, body:
 
 /// The id of the sign-in.
 pub(super) async fn request_code(client: &Client<World>, email: &str) -> Option<Value> {
-    match call(
-        client,
-        HOST,
-        "/api/v1/signin/codes",
-        "",
-        &json!({ "email": email }),
-    )
-    .await
-    {
+    match call(client, HOST, "/api/v1/signin/codes", "", &json!({ "email": email })).await {
         Reply::Answered(202, answer) => Some(answer["sign_in_id"].clone()),
         _ => None,
     }
@@ -82,11 +74,7 @@ pub(super) async fn replay(client: &Client<World>, id: &Value, code: &str, event
     };
     let renewal = json!({ "renewal_token": session["renewal_token"] });
     let reply = call(client, OPERATOR, RENEWALS, "", &renewal).await;
-    forbidden(
-        "a house's session at the operator's domain",
-        reply,
-        &["SESSION_OVER"],
-    );
+    forbidden("a house's session at the operator's domain", reply, &["SESSION_OVER"]);
 
     let renewed = match call(client, HOST, RENEWALS, "", &renewal).await {
         Reply::Answered(200, renewed) => renewed,
@@ -94,23 +82,11 @@ pub(super) async fn replay(client: &Client<World>, id: &Value, code: &str, event
     };
     let token = renewed["token"].as_str().unwrap_or_default();
     let reply = call(client, OPERATOR, "/api/v1/me", token, &Value::Null).await;
-    forbidden(
-        "a house's token at the operator's domain",
-        reply,
-        &["UNAUTHENTICATED"],
-    );
+    forbidden("a house's token at the operator's domain", reply, &["UNAUTHENTICATED"]);
     let reply = call(client, HOST, "/api/v1/me/data", token, &Value::Null).await;
-    forbidden(
-        "to export the account at a house's domain",
-        reply,
-        &["NOT_FOUND"],
-    );
+    forbidden("to export the account at a house's domain", reply, &["NOT_FOUND"]);
     let path = format!("/api/v1/events/{event}/house");
     let reply = call(client, HOST, &path, token, &Value::Null).await;
-    forbidden(
-        "to read another house at a house's domain",
-        reply,
-        &["EVENT_UNKNOWN"],
-    );
+    forbidden("to read another house at a house's domain", reply, &["EVENT_UNKNOWN"]);
     true
 }

@@ -50,14 +50,8 @@ const DRILLS: [(Drill, &str); 11] = [
     (Drill::Isolated, "drill: an isolated leader"),
     (Drill::OneWay, "drill: a leader that receives nothing"),
     (Drill::OneLink, "drill: one broken link"),
-    (
-        Drill::NoPayments,
-        "drill: a leader without the payment provider",
-    ),
-    (
-        Drill::NoPaymentsAnywhere,
-        "drill: no node has the payment provider",
-    ),
+    (Drill::NoPayments, "drill: a leader without the payment provider"),
+    (Drill::NoPaymentsAnywhere, "drill: no node has the payment provider"),
     (Drill::NoMail, "drill: a leader without the mail server"),
     (Drill::OneDisk, "drill: one full disk"),
     (Drill::AllDisks, "drill: all disks are full"),
@@ -93,18 +87,12 @@ async fn play(world: &World, drill: Drill, node: usize) -> Result<(), String> {
         .into_iter()
         .find(|other| *other != node)
         .ok_or("no other node")?;
-    let block = |node, service| {
-        world
-            .faults
-            .change(|rates| rates.no_way_out.push((node, service)))
-    };
+    let block = |node, service| world.faults.change(|rates| rates.no_way_out.push((node, service)));
     // Less than the share that a node keeps free, and so much that a new log segment does not make one node worse off.
     let fill = |node| world.disk(node).fill(4_000 << 20, 48 << 20);
     let everyone = world.nodes_with_disks().into_iter();
     match drill {
-        Drill::PortClosed => world
-            .faults
-            .change(|rates| rates.closed_ports.push(node as u64 + 1)),
+        Drill::PortClosed => world.faults.change(|rates| rates.closed_ports.push(node as u64 + 1)),
         Drill::Isolated => world.connectivity.cut(&world.links_of(node, true, true)),
         Drill::OneWay => world.connectivity.cut(&world.links_of(node, true, false)),
         Drill::OneLink => world.connectivity.cut(&[(node, other), (other, node)]),
@@ -133,9 +121,7 @@ async fn play(world: &World, drill: Drill, node: usize) -> Result<(), String> {
                 .all(|(_, node)| node.health().unfit().is_some())
         };
         within(EVENTUALLY, async || {
-            has_noticed()
-                .then_some(())
-                .ok_or("a node has not noticed it".into())
+            has_noticed().then_some(()).ok_or("a node has not noticed it".into())
         })
         .await?;
     }
@@ -168,8 +154,7 @@ async fn replace(world: &World, node: usize, other: usize) -> Result<(), String>
         world.restart(node);
         let lost = id;
         within(EVENTUALLY, async || {
-            let [new, old] =
-                [node, other].map(|node| world.running_node(node).ok_or("a node is down"));
+            let [new, old] = [node, other].map(|node| world.running_node(node).ok_or("a node is down"));
             let (new, old) = (new?, old?);
             id = new.id;
             let is_removed = old
@@ -210,11 +195,7 @@ async fn change_address(world: &World, node: usize, other: usize) -> Result<(), 
             .header("content-type", "application/json")
             .body(Bytes::from(format!(r#"{{"peer":"{address}"}}"#)))
             .expect("a well formed request");
-        match world
-            .exchange(at as u64, request)
-            .await
-            .map(|answer| answer.status)
-        {
+        match world.exchange(at as u64, request).await.map(|answer| answer.status) {
             Some(200) => Ok(()),
             status => Err(format!("the new address was refused with {status:?}")),
         }
@@ -236,10 +217,7 @@ async fn change_address(world: &World, node: usize, other: usize) -> Result<(), 
     .await
 }
 
-pub(super) async fn within<T>(
-    limit: Duration,
-    mut check: impl AsyncFnMut() -> Result<T, String>,
-) -> Result<T, String> {
+pub(super) async fn within<T>(limit: Duration, mut check: impl AsyncFnMut() -> Result<T, String>) -> Result<T, String> {
     let until = elapsed() + limit;
     loop {
         match check().await {
@@ -255,11 +233,7 @@ fn is_led_by_others(world: &World, deposed: &[usize]) -> Result<(), String> {
         .into_iter()
         .filter(|(node, _)| !deposed.contains(node));
     let replicas: Vec<_> = others.flat_map(|(_, node)| node.status()).collect();
-    let is_led = |group| {
-        replicas
-            .iter()
-            .any(|it| it.group == group && it.role == Role::Leader)
-    };
+    let is_led = |group| replicas.iter().any(|it| it.group == group && it.role == Role::Leader);
     match replicas.iter().find(|it| !is_led(it.group)) {
         Some(replica) => Err(format!("no sound node leads group {}", replica.group)),
         None => Ok(()),
@@ -271,20 +245,11 @@ async fn has_readiness(world: &World, unready: &[usize]) -> Result<(), String> {
     for (at, node) in (0..).zip(world.members()) {
         for (request, refusal) in [
             (Request::get("/readyz"), 503),
-            (
-                Request::get("/api/v1/events").header("usher-if-ready", 1),
-                502,
-            ),
+            (Request::get("/api/v1/events").header("usher-if-ready", 1), 502),
         ] {
             let request = request.body(Bytes::new()).expect("a well formed request");
             let answer = world.exchange(at, request).await.ok_or("no answer")?;
-            if answer.status
-                != if unready.contains(&node) {
-                    refusal
-                } else {
-                    200
-                }
-            {
+            if answer.status != if unready.contains(&node) { refusal } else { 200 } {
                 return Err(format!(
                     "node {} answers {} {:.300}",
                     node + 1,

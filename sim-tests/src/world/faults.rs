@@ -93,14 +93,12 @@ impl Faults {
         if loss.is_some_and(|(_, percent)| some(*percent)) {
             return Verdict::Drop;
         }
-        let lose_forwarded_to =
-            frame.kind == FORWARDED && rates.lose_forwarded_to.contains(&frame.group);
+        let lose_forwarded_to = frame.kind == FORWARDED && rates.lose_forwarded_to.contains(&frame.group);
         let is_closed = frame.kind & ANSWER == 0 && rates.closed_ports.contains(&frame.to);
         let is_withheld = rates.appends_only_to.is_some_and(|(group, nodes)| {
             group == frame.group && APPENDS.contains(&frame.kind) && !nodes.contains(&frame.to)
         });
-        if is_closed || is_withheld || lose_forwarded_to || rates.lose_all_of.contains(&frame.group)
-        {
+        if is_closed || is_withheld || lose_forwarded_to || rates.lose_all_of.contains(&frame.group) {
             return Verdict::Drop;
         }
         if frame.kind == FORWARDED && some(rates.repeated_forwarded.0) {
@@ -131,8 +129,7 @@ impl LinkFaults for Faults {
             Verdict::Drop => self.fault_counts.count("12 a frame is lost"),
             Verdict::Duplicate => self.fault_counts.count("13 a frame arrives twice"),
             Verdict::Repeat(late) if late > Duration::from_secs(5) => {
-                self.fault_counts
-                    .count("13 a frame arrives again much later");
+                self.fault_counts.count("13 a frame arrives again much later");
             }
             Verdict::Repeat(_) => self.fault_counts.count("13 a frame arrives again later"),
             Verdict::Delay(_) => self.fault_counts.count("14 a frame is late"),

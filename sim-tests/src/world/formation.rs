@@ -52,8 +52,7 @@ impl Formation {
             self.silence_a_founder().await;
         }
         if scenario.bootstraps() {
-            let has_shards =
-                |it: &RunningNode| it.replicas.catalogue.read(|it, _, _| it.router().is_some());
+            let has_shards = |it: &RunningNode| it.replicas.catalogue.read(|it, _, _| it.router().is_some());
             self.until(has_shards).await;
             return self.world.count("the nodes form their cluster");
         }
@@ -62,8 +61,7 @@ impl Formation {
             let reply = self.init(self.operator.random().next()).await;
             // A cluster that was formed too early keeps its version, and the run goes on to its checks.
             if let Reply::Answered(200, body) = reply
-                && (body["version"] == scenario.first_version()
-                    || !self.world.reported_violations().is_empty())
+                && (body["version"] == scenario.first_version() || !self.world.reported_violations().is_empty())
             {
                 return;
             }
@@ -146,9 +144,7 @@ impl Formation {
             let request = request.expect("a well formed request");
             let answer = self.world.exchange(node as u64, request).await;
             let running = self.world.running_node(node);
-            if answer.is_some_and(|it| it.status == 200)
-                && running.is_some_and(|it| !is_raised(&it))
-            {
+            if answer.is_some_and(|it| it.status == 200) && running.is_some_and(|it| !is_raised(&it)) {
                 let found = format!("node {} is ready before the raise", node + 1);
                 self.world.report_violation(PROPERTY, found);
             }

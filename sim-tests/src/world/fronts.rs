@@ -31,20 +31,13 @@ impl FrontMachine {
     pub fn start(node: usize, environment: Environment) -> Self {
         let inbox = Inbox::default();
         let own = inbox.clone();
-        let random = Arc::new(Stream::new(
-            environment.scenario.entropy,
-            &format!("front {node}"),
-        ));
+        let random = Arc::new(Stream::new(environment.scenario.entropy, &format!("front {node}")));
         let runtime = Handle::current();
         let machine = runtime.create_node();
         let machine = machine.name(format!("front-{}", node + 1)).ip(ip(node));
         let process = move || live(node, random.next(), own.clone(), environment.clone());
         let handle = machine.init(process).build();
-        Self {
-            node,
-            handle,
-            inbox,
-        }
+        Self { node, handle, inbox }
     }
 
     pub fn inbox(&self) -> Option<mpsc::Sender<Call>> {
@@ -69,10 +62,7 @@ async fn live(node: usize, entropy: u64, inbox: Inbox, environment: Environment)
     // Its clock is like that of a core node.
     let at = |knob: &[i64]| knob.get(node % scenario.nodes).copied().unwrap_or(0);
     let platform = FrontPlatform {
-        clock: Arc::new(SimClock::new(
-            at(&scenario.skew_ms),
-            at(&scenario.drift_ppm),
-        )),
+        clock: Arc::new(SimClock::new(at(&scenario.skew_ms), at(&scenario.drift_ppm))),
         entropy: Arc::new(SimEntropy(Stream::new(entropy, "front"))),
     };
     let instruments = Instruments {

@@ -23,11 +23,7 @@ const OPENS_IN_MS: u64 = 12_000;
 const TRIES: u32 = 12;
 
 /// `None` if the run has no such event.
-pub async fn create_event(
-    world: &Arc<World>,
-    history: &Arc<History>,
-    main: &EventOnSale,
-) -> Option<EventOnSale> {
+pub async fn create_event(world: &Arc<World>, history: &Arc<History>, main: &EventOnSale) -> Option<EventOnSale> {
     let scenario = &world.scenario;
     if scenario.sign_ins == 0 || !Stream::new(scenario.entropy, "groups").percent(40) {
         return None;
@@ -45,9 +41,7 @@ pub async fn work(world: Arc<World>, event: EventOnSale, history: Arc<History>) 
         let email = format!("{}@{DOMAIN}", client.name());
         let body = json!({"event_id": event.event_id, "email": email});
         let path = "/api/v1/queue/join-unverified";
-        client
-            .call_until_final(TRIES, "POST", path, None, &body)
-            .await;
+        client.call_until_final(TRIES, "POST", path, None, &body).await;
     };
     let verified = async |name| take_part(&person(name)).await.is_some();
     let unverified = join_all((0..UNVERIFIED).map(unverified));
@@ -70,9 +64,7 @@ async fn take_part(person: &Person) -> Option<()> {
     client
         .call_as(token, "GET", "/api/v1/queue/group", None, &Value::Null)
         .await;
-    let has_bought = workload::buy_one(client, person.event.clone())
-        .await
-        .is_some();
+    let has_bought = workload::buy_one(client, person.event.clone()).await.is_some();
     let note = format!("{} has bought: {has_bought}", person.client.name());
     person.client.history().note(&note);
     Some(())
@@ -81,10 +73,7 @@ async fn take_part(person: &Person) -> Option<()> {
 /// An event that was created during an upgrade has the earlier rules.
 fn has_groups(world: &World, event: &EventOnSale) -> bool {
     let id = catalogue::text::parse_event(&event.event_id);
-    let mut nodes = world
-        .members()
-        .into_iter()
-        .filter_map(|it| world.running_node(it));
+    let mut nodes = world.members().into_iter().filter_map(|it| world.running_node(it));
     nodes.any(|node| {
         node.replicas.catalogue.read(|catalogue, _, _| {
             let record = id.and_then(|id| catalogue.event(id));

@@ -81,17 +81,10 @@ struct Case {
 }
 
 /// `None` if the cluster has too few nodes or shards. Otherwise the violation, if there is one.
-pub async fn run(
-    world: &Arc<World>,
-    history: &Arc<History>,
-    main: &EventOnSale,
-) -> Option<Option<Violation>> {
+pub async fn run(world: &Arc<World>, history: &Arc<History>, main: &EventOnSale) -> Option<Option<Violation>> {
     let random = Stream::new(world.scenario.entropy, "lost shard");
     let any = world.running_member(0)?;
-    let registry = any
-        .replicas
-        .catalogue
-        .read(|it, _, _| it.registry().clone());
+    let registry = any.replicas.catalogue.read(|it, _, _| it.registry().clone());
     let placement = registry.placement();
     let system = placement.groups.get(&SYSTEM_GROUP)?.voters.clone();
     let mut others = registry.members();
@@ -105,11 +98,7 @@ pub async fn run(
         return None;
     }
     // The other shards stay with the voters of the system group, which can do without one.
-    let voters: Vec<u64> = others
-        .into_iter()
-        .chain(system.iter().copied())
-        .take(3)
-        .collect();
+    let voters: Vec<u64> = others.into_iter().chain(system.iter().copied()).take(3).collect();
     let victims = &voters[..if random.percent(70) { 3 } else { 2 }];
     let survivor = system.iter().find(|node| !voters.contains(node))?;
     let core = world.running_node(*survivor as usize - 1)?;
@@ -146,11 +135,7 @@ async fn eventually<T>(check: impl AsyncFnMut() -> Result<T, String>) -> Result<
 
 /// Without `clock_lead_max_ms`, a leader's wrong clock can have left its group up to an hour ahead. A draw would wait that long for its
 /// beacon value, so the operator resets the clocks (ADR 0002).
-async fn reset_wrong_clocks(
-    world: &World,
-    operator: &Operator,
-    core: &RunningNode,
-) -> Result<(), String> {
+async fn reset_wrong_clocks(world: &World, operator: &Operator, core: &RunningNode) -> Result<(), String> {
     let is_ahead = |group: &u32| core.node.clock_ahead_ms(*group) > Some(CLOCK_AHEAD_MS_MAX);
     let Some(group) = core.node.groups().into_iter().find(is_ahead) else {
         return Ok(());
@@ -180,12 +165,7 @@ struct Repaired {
 }
 
 impl Case {
-    async fn play(
-        &self,
-        presale: &Presale,
-        system: BTreeSet<u64>,
-        voters: BTreeSet<u64>,
-    ) -> Result<(), String> {
+    async fn play(&self, presale: &Presale, system: BTreeSet<u64>, voters: BTreeSet<u64>) -> Result<(), String> {
         let (tour, witness) = (&self.tour, self.choose_witness(&system));
         self.place(system, voters).await?;
         self.create_events().await?;
@@ -236,12 +216,7 @@ impl Case {
         Ok(())
     }
 
-    async fn lose_and_repair(
-        &self,
-        loss: &Loss,
-        has_lag: bool,
-        witness: Option<usize>,
-    ) -> Result<Repaired, String> {
+    async fn lose_and_repair(&self, loss: &Loss, has_lag: bool, witness: Option<usize>) -> Result<Repaired, String> {
         let (world, buyers) = (&self.world, Buyers::start(self));
         wait_until(loss.lags_at).await;
         let destroyed = || self.victims.iter().copied().chain(witness);
@@ -250,9 +225,7 @@ impl Case {
             let ids = destroyed().map(|node| node as u64 + 1).collect();
             let voters_only = (self.shard.0.into(), ids);
             // With one surviving voter, the others form the majority that it does not hear of.
-            world
-                .faults
-                .change(|rates| rates.appends_only_to = Some(voters_only));
+            world.faults.change(|rates| rates.appends_only_to = Some(voters_only));
         }
         wait_until(loss.lost_at).await;
         world.count(match self.victims.len() {
@@ -268,16 +241,12 @@ impl Case {
 
         let request = json!({"shard": self.shard.0});
         eventually(async || {
-            let begun = self
-                .operator
-                .ask("POST", "/operator/admin/repair", "repair", &request);
+            let begun = self.operator.ask("POST", "/operator/admin/repair", "repair", &request);
             // The answer may be lost.
             begun.await;
             let generations = self.repair().await?["generations"].clone();
             let generation = generations.get(self.shard.to_string());
-            generation
-                .map(drop)
-                .ok_or("the repair is refused".to_owned())
+            generation.map(drop).ok_or("the repair is refused".to_owned())
         })
         .await?;
         self.disturb().await;
@@ -313,10 +282,7 @@ impl Case {
 
     /// A further core node that fails, after it has shown tickets to buyers. The system group has to keep its majority.
     fn choose_witness(&self, system: &BTreeSet<u64>) -> Option<usize> {
-        let has_spare = self
-            .victims
-            .iter()
-            .all(|node| !system.contains(&(*node as u64 + 1)));
+        let has_spare = self.victims.iter().all(|node| !system.contains(&(*node as u64 + 1)));
         let witness = system.iter().find(|node| **node != self.core.id)?;
         (has_spare && self.random.percent(35)).then_some(*witness as usize - 1)
     }
@@ -327,17 +293,13 @@ impl Case {
         match self.random.below(3) {
             0 => {
                 self.world.count("lost shard: the old voters return");
-                self.victims
-                    .iter()
-                    .for_each(|node| self.world.restart(*node));
+                self.victims.iter().for_each(|node| self.world.restart(*node));
             }
             1 => {
                 let members = self.world.members().into_iter();
-                let others = members
-                    .filter(|node| !self.world.is_down(*node) && *node as u64 + 1 != self.core.id);
+                let others = members.filter(|node| !self.world.is_down(*node) && *node as u64 + 1 != self.core.id);
                 for node in others.collect::<Vec<_>>() {
-                    self.world
-                        .count("lost shard: a power cut during the repair");
+                    self.world.count("lost shard: a power cut during the repair");
                     self.world.kill(node, true);
                     self.world.restart(node);
                 }
@@ -351,26 +313,16 @@ impl Case {
     }
 
     async fn repair(&self) -> Result<Value, String> {
-        let shown = self
-            .operator
-            .ask("GET", "/operator/admin/repair", "", &Value::Null);
+        let shown = self.operator.ask("GET", "/operator/admin/repair", "", &Value::Null);
         shown.await.ok_or("no answer".to_owned())
     }
 
     async fn change_catalogue(&self, command: &CatalogueCommand) -> Result<(), String> {
-        let (client, bytes) = (
-            self.core.node.client(),
-            catalogue::codec::encode_command(command),
-        );
-        let propose = async move {
-            client
-                .propose(SYSTEM_GROUP, bytes, Duration::from_secs(5))
-                .await
-        };
+        let (client, bytes) = (self.core.node.client(), catalogue::codec::encode_command(command));
+        let propose = async move { client.propose(SYSTEM_GROUP, bytes, Duration::from_secs(5)).await };
         let committed = self.core.run_inside(propose).await.ok_or("no answer")?;
         let outcome = committed.map_err(|error| error.to_string())?.outcome;
-        let outcome =
-            catalogue::codec::decode_outcome(&outcome).map_err(|error| error.to_string())?;
+        let outcome = catalogue::codec::decode_outcome(&outcome).map_err(|error| error.to_string())?;
         outcome.map(drop).map_err(|rejection| rejection.to_string())
     }
 
@@ -418,10 +370,8 @@ impl Case {
     }
 
     async fn create_events(&self) -> Result<(), String> {
-        let seated =
-            |shard| examples::section(shard, examples::seated(1, SEATS_PER_SECTION), Money(1_000));
-        let standing =
-            |shard, capacity| examples::section(shard, Layout::Standing { capacity }, Money(700));
+        let seated = |shard| examples::section(shard, examples::seated(1, SEATS_PER_SECTION), Money(1_000));
+        let standing = |shard, capacity| examples::section(shard, Layout::Standing { capacity }, Money(700));
         let (lost, other) = (self.shard, self.other_shard());
         let sections = vec![
             seated(lost),
@@ -430,19 +380,13 @@ impl Case {
             examples::section(lost, examples::seated(1, SEATS_PER_SECTION), Money::ZERO),
         ];
         let catalogue = &self.core.replicas.catalogue;
-        let example =
-            catalogue.read(|it, _, _| it.events().find(|it| !it.plan.is_phase()).cloned());
+        let example = catalogue.read(|it, _, _| it.events().find(|it| !it.plan.is_phase()).cloned());
         let example = example.ok_or("no event")?;
-        for (event, sections) in [
-            (EVENT, sections),
-            (OTHER_EVENT, vec![standing(other, 1_000)]),
-        ] {
+        for (event, sections) in [(EVENT, sections), (OTHER_EVENT, vec![standing(other, 1_000)])] {
             let mut plan = examples::event(event, sections);
             (plan.rules.waiting_room_shard, plan.rules.hold_ms) = (other, 8_000);
             let record = EventRecord {
-                section_names: (0..plan.sections.len())
-                    .map(|it| format!("S{it}"))
-                    .collect(),
+                section_names: (0..plan.sections.len()).map(|it| format!("S{it}")).collect(),
                 plan,
                 details: Default::default(),
                 request_hash: None,
@@ -452,9 +396,7 @@ impl Case {
             eventually(async || {
                 self.change_catalogue(&command).await?;
                 let is_installed = catalogue.read(|it, _, _| it.installed_everywhere(event));
-                is_installed
-                    .then_some(())
-                    .ok_or("an event is not installed".to_owned())
+                is_installed.then_some(()).ok_or("an event is not installed".to_owned())
             })
             .await?;
         }

@@ -17,9 +17,7 @@ use raft_node::entry_observer::{
 };
 use raft_node::health::Service;
 use raft_node::machine::Machine as StateMachine;
-use server::config::{
-    Config, HealthLimits, LegalSettings, Payments, Peer, PerClient, RaftTiming, Role, Telemetry,
-};
+use server::config::{Config, HealthLimits, LegalSettings, Payments, Peer, PerClient, RaftTiming, Role, Telemetry};
 use server::providers::Providers;
 use server::{Instruments, RunError, WrapMachine};
 use test_disks::sim_disk::{CrashMode, SimDisk};
@@ -32,10 +30,7 @@ use super::move_crashes::MoveCrashes;
 use super::passkeys::PUBLIC_URL;
 use super::rolling_upgrade::EarlierNodes;
 use super::supervisor::{Report, Reports};
-use super::{
-    PROPOSE, PROPOSE_WITHIN, RunningNode, first_shard_node, rolling_upgrade, run_process_tasks,
-    serve,
-};
+use super::{PROPOSE, PROPOSE_WITHIN, RunningNode, first_shard_node, rolling_upgrade, run_process_tasks, serve};
 use crate::earlier_release::EarlierMachine;
 use crate::fault::FaultCounts;
 use crate::feed_watch::FeedWatch;
@@ -120,9 +115,9 @@ impl Environment {
             Box::new(move || faults.change(|rates| !rates.no_way_out.contains(&(node, service))))
         };
         let cluster = uuid::Uuid::from_u128(CLUSTER).to_string();
-        let accounts =
-            self.accounts
-                .connect(&self.scenario, cluster, node, reaches(Service::Payments));
+        let accounts = self
+            .accounts
+            .connect(&self.scenario, cluster, node, reaches(Service::Payments));
         Providers {
             mail: Some(Arc::new(SimMail {
                 mailbox: self.mailbox.clone(),
@@ -176,15 +171,8 @@ impl Machine {
         Self {
             node,
             disk: SimDisk::new(scenario.entropy ^ (node as u64 + 1)),
-            clock: Arc::new(SimClock::new(
-                at(&scenario.skew_ms),
-                at(&scenario.drift_ppm),
-            )),
-            sync_latency: Arc::new(SyncLatency::new(
-                scenario,
-                node,
-                environment.fault_counts.clone(),
-            )),
+            clock: Arc::new(SimClock::new(at(&scenario.skew_ms), at(&scenario.drift_ppm))),
+            sync_latency: Arc::new(SyncLatency::new(scenario, node, environment.fault_counts.clone())),
             process: Arc::new(process),
             handle: OnceLock::new(),
             environment,
@@ -217,8 +205,7 @@ impl Machine {
                 let wanted = process.state() != MachineState::Gone;
                 let number = if wanted { process.begin() } else { 0 };
                 let scenario = &environment.scenario;
-                let platform =
-                    platform(scenario, node, number, disk.mount(), &clock, &sync_latency);
+                let platform = platform(scenario, node, number, disk.mount(), &clock, &sync_latency);
                 let living = live(node, number, platform, process.clone(), environment.clone());
                 async move {
                     if wanted {
@@ -235,10 +222,7 @@ impl Machine {
     pub fn stop(&self, mode: CrashMode) {
         let lost = self.disk.crash(mode);
         let fault_counts = &self.environment.fault_counts;
-        fault_counts.count_many(
-            "16 an unsynced write is lost",
-            (lost.operations - lost.torn) as u64,
-        );
+        fault_counts.count_many("16 an unsynced write is lost", (lost.operations - lost.torn) as u64);
         fault_counts.count_many("17 a write is torn", lost.torn as u64);
         *self.process.running.lock().expect(POISONED) = None;
         if let Some(handle) = self.handle.get() {
@@ -295,10 +279,7 @@ async fn live(
         feeds: environment.feeds.clone(),
         move_crashes: environment.move_crashes.clone(),
     });
-    let (knobs, move_crashes) = (
-        environment.scenario.clone(),
-        environment.move_crashes.clone(),
-    );
+    let (knobs, move_crashes) = (environment.scenario.clone(), environment.move_crashes.clone());
     let mut instruments = Instruments {
         faults: Some(environment.faults.clone()),
         entry_observer: Some(entry_observer),
@@ -339,20 +320,17 @@ async fn live(
         instruments.entry_observer = None;
     }
     let (id, replaces, disk) = (config.node_id, config.replace, platform.disk.clone());
-    let server =
-        match server::run_with(config, platform, environment.providers(node), instruments).await {
-            Ok(server) => server,
-            Err(error) => {
-                let reported = match &error {
-                    RunError::Start(start) if start.refuses_data() => {
-                        Report::Refuses(error.to_string())
-                    }
-                    _ => Report::Failed(error.to_string()),
-                };
-                report(reported);
-                return std::future::pending().await;
-            }
-        };
+    let server = match server::run_with(config, platform, environment.providers(node), instruments).await {
+        Ok(server) => server,
+        Err(error) => {
+            let reported = match &error {
+                RunError::Start(start) if start.refuses_data() => Report::Refuses(error.to_string()),
+                _ => Report::Failed(error.to_string()),
+            };
+            report(reported);
+            return std::future::pending().await;
+        }
+    };
     environment.feeds.started(node, server.node());
     let (inbox, calls) = mpsc::channel(1_024);
     let (process_tasks, queue) = mpsc::unbounded_channel();
@@ -539,14 +517,12 @@ impl EntryObserver for ProcessObserver {
     }
 
     fn replicated(&self, replication: AppliedEntry<'_>) {
-        self.feeds
-            .applied(self.node, replication.group, replication.index);
+        self.feeds.applied(self.node, replication.group, replication.index);
         self.crashes.replicated(replication);
     }
 
     fn restored(&self, restoration: RestoredState<'_>) {
-        self.feeds
-            .restored(self.node, restoration.group, restoration.index);
+        self.feeds.restored(self.node, restoration.group, restoration.index);
         self.crashes.restored(restoration);
     }
 
@@ -561,13 +537,11 @@ impl EntryObserver for ProcessObserver {
 
     fn opening(&self, group: u32, stored: StoredPromises) {
         self.crashes.injector.log.opening(self.node, group, stored);
-        self.move_crashes
-            .at(self.node, "36 a crash while a replica is opened");
+        self.move_crashes.at(self.node, "36 a crash while a replica is opened");
     }
 
     fn closed(&self, group: u32, stored: StoredPromises) {
         self.crashes.injector.log.closed(self.node, group, stored);
-        self.move_crashes
-            .at(self.node, "36 a crash after a replica was closed");
+        self.move_crashes.at(self.node, "36 a crash after a replica was closed");
     }
 }

@@ -63,21 +63,12 @@ impl MoveCrashes {
 }
 
 /// Injects the crashes until the world heals.
-pub async fn run(
-    world: Weak<World>,
-    history: Arc<History>,
-    mut steps: mpsc::UnboundedReceiver<MoveStep>,
-) {
+pub async fn run(world: Weak<World>, history: Arc<History>, mut steps: mpsc::UnboundedReceiver<MoveStep>) {
     let Some(scenario) = world.upgrade().map(|world| world.scenario.clone()) else {
         return;
     };
     let random = Stream::new(scenario.entropy, "move crashes");
-    while let Some(MoveStep {
-        row,
-        mut nodes,
-        group,
-    }) = steps.recv().await
-    {
+    while let Some(MoveStep { row, mut nodes, group }) = steps.recv().await {
         let Some(world) = world.upgrade().filter(|world| !world.is_healed()) else {
             return;
         };

@@ -17,17 +17,9 @@ const MINE: &str = "/api/v1/me/news-consents";
 const TRIES: u32 = 10;
 
 /// `client` has the token of a session.
-pub(super) async fn agree_and_revoke(
-    world: &World,
-    client: &Client<World>,
-    email: &str,
-    event: &EventOnSale,
-) {
-    let call = async |method: &str, path: &str, body: &Value| {
-        client
-            .call_until_final(TRIES, method, path, None, body)
-            .await
-    };
+pub(super) async fn agree_and_revoke(world: &World, client: &Client<World>, email: &str, event: &EventOnSale) {
+    let call =
+        async |method: &str, path: &str, body: &Value| client.call_until_final(TRIES, method, path, None, body).await;
     let path = format!("/api/v1/events/{}/news-consent", event.event_id);
     let Reply::Answered(200, offer) = call("GET", &path, &Value::Null).await else {
         return;

@@ -32,19 +32,10 @@ pub async fn work(world: Arc<World>, history: Arc<History>) {
     if operator.world.scenario.spread {
         // Refused until the members are registered.
         let done = operator
-            .retry_until_granted(
-                "first",
-                SPREAD,
-                "POST",
-                "/operator/admin/rebalance",
-                &json!({}),
-            )
+            .retry_until_granted("first", SPREAD, "POST", "/operator/admin/rebalance", &json!({}))
             .await;
         if done {
-            operator
-                .world
-                .fault_counts
-                .count("leaders are spread at the beginning");
+            operator.world.fault_counts.count("leaders are spread at the beginning");
         }
     }
     let pause = operator.world.scenario.duration_ms / (actions + 1);
@@ -77,18 +68,11 @@ impl Operator {
     }
 
     /// Sends a request to any core node. Returns the body of an answer with status 200.
-    pub(super) async fn ask(
-        &self,
-        method: &str,
-        path: &str,
-        request: &str,
-        body: &Value,
-    ) -> Option<Value> {
+    pub(super) async fn ask(&self, method: &str, path: &str, request: &str, body: &Value) -> Option<Value> {
         let running = self.world.running_member(self.random.next())?;
         let (status, body) = self.send(&running, method, path, request, "", body).await;
         if method != "GET" {
-            self.history
-                .note(&format!("{request}: {status} {}", body["detail"]));
+            self.history.note(&format!("{request}: {status} {}", body["detail"]));
         }
         (status == 200).then_some(body)
     }
@@ -114,8 +98,7 @@ impl Operator {
         if let Some(house) = houses[0]["house_id"].as_str() {
             let (_, mut body) = self.new_key(number, "organizer");
             body["house"] = house.into();
-            self.try_once(number, "key.create", "/operator/admin/keys", &body)
-                .await;
+            self.try_once(number, "key.create", "/operator/admin/keys", &body).await;
         }
     }
 
@@ -142,15 +125,11 @@ impl Operator {
             let Some(running) = self.world.running_member(at) else {
                 return;
             };
-            let (_, keys) = self
-                .send(&running, "GET", create, "", "", &Value::Null)
-                .await;
+            let (_, keys) = self.send(&running, "GET", create, "", "", &Value::Null).await;
             let mut keys = keys.as_array().into_iter().flatten();
             if keys.any(|known| known["id"] == id.as_str() && known["state"] == "revoked") {
                 let shown = format!("Bearer {}", key.text());
-                let (status, body) = self
-                    .send(&running, "GET", ORDER, "", &shown, &Value::Null)
-                    .await;
+                let (status, body) = self.send(&running, "GET", ORDER, "", &shown, &Value::Null).await;
                 self.world.fault_counts.count("a revoked key is used");
                 return self.history.forbidden_request(ForbiddenRequest {
                     who: "operator".to_owned(),
@@ -244,10 +223,7 @@ impl Operator {
         body: &Value,
     ) -> (u16, Value) {
         let mut request = Request::builder().method(method).uri(path);
-        for (name, value) in [
-            ("x-request-id", request_name),
-            ("authorization", authorization),
-        ] {
+        for (name, value) in [("x-request-id", request_name), ("authorization", authorization)] {
             if !value.is_empty() {
                 request = request.header(name, value);
             }

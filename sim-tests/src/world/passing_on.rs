@@ -37,9 +37,7 @@ pub async fn receive(own: &Client<World>, email: &str, event: &EventOnSale) {
         return;
     };
     let offer = json!({"ticket_ids": [id], "email": email, "words": "See you there!"});
-    let offered = friend
-        .call_until_final(TRIES, "POST", OFFERS, None, &offer)
-        .await;
+    let offered = friend.call_until_final(TRIES, "POST", OFFERS, None, &offer).await;
     get(own, OFFERS).await;
     // The email may arrive later than this, or never.
     own.pause(0, 2_000).await;
@@ -49,18 +47,13 @@ pub async fn receive(own: &Client<World>, email: &str, event: &EventOnSale) {
     if own.random().percent(40) {
         let withdrawn = json!({ "ticket_ids": [id] });
         let path = format!("{OFFERS}/withdraw");
-        friend
-            .call_until_final(TRIES, "POST", &path, None, &withdrawn)
-            .await;
+        friend.call_until_final(TRIES, "POST", &path, None, &withdrawn).await;
     }
     let accept = json!({"tickets": [{ "ticket_id": id }]});
     let accepting = format!("{OFFERS}/accept");
-    let accepted = own
-        .call_until_final(TRIES, "POST", &accepting, None, &accept)
-        .await;
+    let accepted = own.call_until_final(TRIES, "POST", &accepting, None, &accept).await;
     let codes = [offered.code(), accepted.code()].join(", ");
-    own.history()
-        .note(&format!("{} gets ticket {id}: {codes}", own.name()));
+    own.history().note(&format!("{} gets ticket {id}: {codes}", own.name()));
     let now = get(own, &path).await;
     for person in [own, &friend] {
         get(person, &format!("{path}/history")).await;
@@ -74,8 +67,7 @@ pub async fn receive(own: &Client<World>, email: &str, event: &EventOnSale) {
             "scan_id": scan_id, "kind": "entry", "code": ticket["code"], "at": at, "offline": false,
         });
         let scans = json!({"event_id": event.event_id, "door": "Door 1", "scans": [scan]});
-        door.call_until_final(TRIES, "POST", SCANS, None, &scans)
-            .await;
+        door.call_until_final(TRIES, "POST", SCANS, None, &scans).await;
     }
 }
 

@@ -71,9 +71,7 @@ impl Device {
 pub(super) async fn use_one(client: &Client<World>, token: &str) {
     let device = Device::new(client);
     let path = format!("{MINE}/options");
-    let options = client
-        .call_as(token, "POST", &path, None, &Value::Null)
-        .await;
+    let options = client.call_as(token, "POST", &path, None, &Value::Null).await;
     let Reply::Answered(200, options) = options else {
         return;
     };
@@ -85,18 +83,13 @@ pub(super) async fn use_one(client: &Client<World>, token: &str) {
     match sign_in(client, &device, &options["user_id"]).await {
         Reply::Answered(201, _) => client.endpoint().fault_counts.count("a passkey is used"),
         reply if reply.code() == "PASSKEY_INVALID" => {
-            let found = format!(
-                "{}: the passkey was acknowledged, and then refused",
-                client.name()
-            );
+            let found = format!("{}: the passkey was acknowledged, and then refused", client.name());
             client.endpoint().report_violation("passkeys_work", found);
         }
         _ => return,
     }
     let path = format!("{MINE}/{}", device.id);
-    let removed = client
-        .call_as(token, "DELETE", &path, None, &Value::Null)
-        .await;
+    let removed = client.call_as(token, "DELETE", &path, None, &Value::Null).await;
     if matches!(removed, Reply::Answered(204, _)) {
         tokio::time::sleep(ENDED_EVERYWHERE).await;
         client.history().forbidden_request(ForbiddenRequest {
@@ -110,14 +103,10 @@ pub(super) async fn use_one(client: &Client<World>, token: &str) {
 
 async fn sign_in(client: &Client<World>, device: &Device, person: &Value) -> Reply {
     let path = format!("{SIGN_IN}/options");
-    let options = client
-        .call_until_final(TRIES, "POST", &path, None, &Value::Null)
-        .await;
+    let options = client.call_until_final(TRIES, "POST", &path, None, &Value::Null).await;
     let Reply::Answered(200, options) = options else {
         return Reply::Unknown;
     };
     let signed = device.signed(&options, person);
-    client
-        .call_until_final(TRIES, "POST", SIGN_IN, None, &signed)
-        .await
+    client.call_until_final(TRIES, "POST", SIGN_IN, None, &signed).await
 }

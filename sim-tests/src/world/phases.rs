@@ -55,22 +55,12 @@ impl Schedule {
 
 impl TourSale {
     /// `None` if the run has no such tour.
-    pub async fn create(
-        world: &Arc<World>,
-        history: &Arc<History>,
-        main: &EventOnSale,
-    ) -> Option<Self> {
+    pub async fn create(world: &Arc<World>, history: &Arc<History>, main: &EventOnSale) -> Option<Self> {
         if !world.scenario.phases {
             return None;
         }
         let (world, history, entropy) = (world.clone(), history.clone(), world.scenario.entropy);
-        let tour = PhasedTour::create(
-            world.clone(),
-            history.clone(),
-            main,
-            entropy.rotate_left(29),
-        )
-        .await;
+        let tour = PhasedTour::create(world.clone(), history.clone(), main, entropy.rotate_left(29)).await;
         let random = Stream::new(entropy, "phases");
         Some(Self {
             world,
@@ -113,11 +103,7 @@ impl TourSale {
     }
 
     async fn fan(&self, number: usize) -> Fan<'_, World> {
-        let (world, history, name) = (
-            self.world.clone(),
-            self.history.clone(),
-            format!("fan-{number}"),
-        );
+        let (world, history, name) = (self.world.clone(), self.history.clone(), format!("fan-{number}"));
         self.tour
             .fan(Client::sign_in(world, history, self.random.next(), &name, "buyer").await)
     }
@@ -134,11 +120,8 @@ impl TourSale {
             self.tour.fan(client).take_part(&phase, None).await
         };
         let admit_more = async {
-            self.wait_until(schedule.elapsed(self.random.between(25, 50)))
-                .await;
-            self.tour
-                .ask_phase("PATCH", &phase, "", &json!({"winners": 2}))
-                .await
+            self.wait_until(schedule.elapsed(self.random.between(25, 50))).await;
+            self.tour.ask_phase("PATCH", &phase, "", &json!({"winners": 2})).await
         };
         let exempt = async {
             let path = format!("/{}/queue/groups", phase.id);
@@ -186,8 +169,7 @@ impl TourSale {
         } else {
             (self.tour.generated_codes(&phase).await?, None)
         };
-        self.wait_until(schedule.elapsed(self.random.between(20, 45)))
-            .await;
+        self.wait_until(schedule.elapsed(self.random.between(20, 45))).await;
         self.fan(PRESALE_FANS).await.join_without_code(&phase).await;
         let take_part = async |number| {
             let code = codes.get(number % PRESALE_CODES)?;
@@ -203,15 +185,13 @@ impl TourSale {
 
     /// Some fans of the presale come again, with the allowance that they have left.
     async fn general_sale(&self, schedule: &Schedule) -> Option<()> {
-        self.wait_until(schedule.elapsed(self.random.between(10, 50)))
-            .await;
+        self.wait_until(schedule.elapsed(self.random.between(10, 50))).await;
         let request = json!({"name": "General sale", "opens_at": schedule.time(75), "ends_at": schedule.time(100)});
         let phase = self.tour.add_phase(request, schedule.elapsed(100)).await?;
         self.wait_until(schedule.elapsed(65)).await;
         let take_part = async |number| self.fan(number).await.take_part(&phase, None).await;
         let pause = async {
-            self.wait_until(schedule.elapsed(self.random.between(70, 90)))
-                .await;
+            self.wait_until(schedule.elapsed(self.random.between(70, 90))).await;
             let path = if self.random.percent(50) {
                 format!("/{}/phases/{}", self.tour.id, phase.number)
             } else {
@@ -228,28 +208,24 @@ impl TourSale {
         };
         join(join_all([0, 1, PRESALE_FANS].map(take_part)), pause).await;
         let phases = format!("/{}/phases", self.tour.id);
-        self.tour
-            .ask("GET", &phases, None, &Value::Null)
-            .await
-            .map(drop)
+        self.tour.ask("GET", &phases, None, &Value::Null).await.map(drop)
     }
 
     async fn change_nights(&self, schedule: &Schedule) -> Option<()> {
         let tour = &self.tour;
         tour.add_night(2).await;
-        let request = json!({"name": "Mistake", "opens_at": schedule.time(100), "access": "shared_code", "code": "MISTAKE"});
+        let request =
+            json!({"name": "Mistake", "opens_at": schedule.time(100), "access": "shared_code", "code": "MISTAKE"});
         if self.random.percent(30)
             && let Some(phase) = tour.add_phase(request, Duration::ZERO).await
         {
             tour.ask_phase("DELETE", &phase, "", &Value::Null).await;
         }
-        self.wait_until(schedule.elapsed(self.random.between(20, 50)))
-            .await;
+        self.wait_until(schedule.elapsed(self.random.between(20, 50))).await;
         if self.random.percent(60) {
             tour.add_night(3).await;
         }
-        self.wait_until(schedule.elapsed(self.random.between(40, 90)))
-            .await;
+        self.wait_until(schedule.elapsed(self.random.between(40, 90))).await;
         let nights = tour.nights();
         let night = &nights[self.random.below(nights.len() as u64) as usize];
         if self.random.percent(30) {
@@ -267,8 +243,7 @@ impl TourSale {
             .archivable_orders()
             .extend(tour.orders().iter().filter_map(|it| parse_order(it)));
         // Without a night, the ballot's emails cannot be written.
-        tour.ask_phase("PATCH", ballot, "", &json!({"action": "close"}))
-            .await?;
+        tour.ask_phase("PATCH", ballot, "", &json!({"action": "close"})).await?;
         for night in &nights {
             tour.change_sale(night, "close").await?;
         }
@@ -286,13 +261,10 @@ pub fn has_unfinished_ballot(ledger: &Ledger) -> bool {
     ledger.all_phases().any(|phase| {
         let (rules, now) = (&phase.rules, ledger.now());
         let runs = rules.ballot().is_some() && !rules.has_phase_ended(now);
-        ledger
-            .waiting_room(phase.event)
-            .filter(|_| runs)
-            .is_some_and(|room| {
-                let is_due = |has_won| room.ballot_mails_due(rules, has_won, now).next().is_some();
-                room.draw().is_none() || is_due(true) || is_due(false)
-            })
+        ledger.waiting_room(phase.event).filter(|_| runs).is_some_and(|room| {
+            let is_due = |has_won| room.ballot_mails_due(rules, has_won, now).next().is_some();
+            room.draw().is_none() || is_due(true) || is_due(false)
+        })
     })
 }
 
@@ -316,17 +288,14 @@ pub fn check_ballot_mails(world: &World, running: &RunningNode) {
                 };
                 let has_won = position < ballot.winners.into();
                 let mut unsent = room.ballot_mails_due(&running, has_won, Timestamp(0));
-                let is_excused = phase.rules.has_phase_ended(ledger.now())
-                    && unsent.any(|it| it.contains(&(position as u32)));
+                let is_excused =
+                    phase.rules.has_phase_ended(ledger.now()) && unsent.any(|it| it.contains(&(position as u32)));
                 let result = if has_won { "won" } else { "lost" };
                 let name = format!("ballot.{}.{result}.{position}", text::id(phase.event.0));
                 if world.mailbox.has_mail(email, &name) {
                     world.count("the result of a ballot is mailed");
                 } else if !is_excused {
-                    world.report_violation(
-                        "mails_are_sent",
-                        format!("{email} lacks the email {name}"),
-                    );
+                    world.report_violation("mails_are_sent", format!("{email} lacks the email {name}"));
                 }
             }
         }

@@ -30,8 +30,7 @@ pub(super) fn create(
     let names = names.chain((is_adyen == Some(false)).then_some(SECOND));
     let sandboxes = names.map(|name| Provider::new(scenario, name, fault_counts.clone()));
     let sandboxes: Vec<_> = sandboxes.collect();
-    let adyen =
-        (is_adyen == Some(true)).then(|| Adyen::new(scenario, world_now_ms, fault_counts.clone()));
+    let adyen = (is_adyen == Some(true)).then(|| Adyen::new(scenario, world_now_ms, fault_counts.clone()));
     let accounts = SimAccounts::new(
         sandboxes.iter().map(|(it, _)| it.clone()).collect(),
         adyen.as_ref().map(|(it, _)| it.clone()),
@@ -84,18 +83,10 @@ pub async fn await_hosted_pages(world: &World) -> bool {
 /// Whether the inbox has a webhook about a payment that a shard knows. Other webhooks stay there for an hour.
 pub fn has_stored_webhook(core: &RunningNode) -> bool {
     let events: Vec<ProviderEvent> = core.replicas.catalogue.read(|catalogue, _, _| {
-        let events = catalogue
-            .inbox()
-            .map(|it| serde_json::from_slice(&it.content));
-        events
-            .map(|it| it.expect("this release has written it"))
-            .collect()
+        let events = catalogue.inbox().map(|it| serde_json::from_slice(&it.content));
+        events.map(|it| it.expect("this release has written it")).collect()
     });
-    let knows = |ledger: &Ledger| {
-        events
-            .iter()
-            .any(|it| ledger.order_of_payment(&it.payment).is_some())
-    };
+    let knows = |ledger: &Ledger| events.iter().any(|it| ledger.order_of_payment(&it.payment).is_some());
     core.replicas
         .ledgers
         .iter()
@@ -109,9 +100,8 @@ pub fn report_reversals_again(world: &World, ledger: &Ledger) {
     let Some(adyen) = adyen.filter(|it| !it.has_reports_under_way()) else {
         return;
     };
-    let is_reversal = |_, step, attempt| {
-        step == PaymentStep::Cancel || PaymentKind::of(attempt) == PaymentKind::Unclaimed
-    };
+    let is_reversal =
+        |_, step, attempt| step == PaymentStep::Cancel || PaymentKind::of(attempt) == PaymentKind::Unclaimed;
     for due in ledger.payments_due_of(usize::MAX, is_reversal) {
         let attempt = ledger.attempt(due.order, due.attempt);
         tracing::debug!(order = %due.order, ?attempt, "a reversal is reported again");

@@ -67,9 +67,7 @@ impl Visitor {
     /// Returns the status or the error code.
     async fn request_code(&self, email: String) -> String {
         let body = json!({ "email": email });
-        let asked = self
-            .client
-            .call_until_final(TRIES, "POST", CODES, Some(&email), &body);
+        let asked = self.client.call_until_final(TRIES, "POST", CODES, Some(&email), &body);
         let answer = asked.await.code();
         let line = format!("a code for {email}: {answer}");
         self.client.history().note(&line);

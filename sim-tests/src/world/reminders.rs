@@ -15,11 +15,7 @@ const NAME: &str = "reminded";
 const ORDERS: u64 = 2;
 
 /// `None` if the run has no such event.
-pub async fn create_event(
-    world: &Arc<World>,
-    history: &Arc<History>,
-    main: &EventOnSale,
-) -> Option<EventOnSale> {
+pub async fn create_event(world: &Arc<World>, history: &Arc<History>, main: &EventOnSale) -> Option<EventOnSale> {
     if world.scenario.sign_ins == 0 {
         return None;
     }
@@ -69,8 +65,7 @@ pub(super) fn check(world: &World, running: &RunningNode) {
         world.fault_counts.count("a holder is reminded");
     }
     if queued > 1 || arrived > 1 || (is_finished && arrived < queued) {
-        let found =
-            format!("{queued} reminders of an event were queued, and {arrived} have arrived");
+        let found = format!("{queued} reminders of an event were queued, and {arrived} have arrived");
         world.report_violation("mails_are_sent", found);
     }
 }

@@ -73,8 +73,7 @@ pub async fn keep(world: Arc<World>, history: Arc<History>) {
         untouched.remove(&step.node);
         // The version can be raised as soon as all members run the new release, and then there is no way back.
         // A member that is being replaced may have left the cluster already.
-        let has_way_back =
-            || !world.is_changing() && world.members().iter().any(|node| untouched.contains(node));
+        let has_way_back = || !world.is_changing() && world.members().iter().any(|node| untouched.contains(node));
         if step.is_return && !has_way_back() {
             continue;
         }
@@ -131,9 +130,7 @@ async fn stop_in_good_order(world: &World, node: usize) {
         return;
     };
     let stopping = running.node.clone();
-    let stopped = running
-        .run_inside(async move { stopping.shutdown().await })
-        .await;
+    let stopped = running.run_inside(async move { stopping.shutdown().await }).await;
     if stopped.is_some() {
         world.fault_counts.count("30 a node shuts down");
     }
@@ -156,21 +153,15 @@ fn change_release(world: &World, node: usize, supports: u16) {
 /// Asks a running node to raise the version. Returns the releases of all nodes, or `None` if it refused.
 async fn raise(world: &World, at: u64) -> Option<Survey> {
     let running = world.running_member(at)?;
-    let request = Request::builder()
-        .method("POST")
-        .uri("/operator/admin/version");
-    let request = request
-        .body(Full::default())
-        .expect("a well formed request");
+    let request = Request::builder().method("POST").uri("/operator/admin/version");
+    let request = request.body(Full::default()).expect("a well formed request");
     let (reply, answer) = oneshot::channel();
     running.inbox.send((request, reply)).await.ok()?;
     let answer = tokio::time::timeout(TIMEOUT, answer).await.ok()?.ok()?;
     match answer.status {
         200 => serde_json::from_slice(&answer.body).ok(),
         _ => {
-            world
-                .fault_counts
-                .count("30 raising the version is refused");
+            world.fault_counts.count("30 raising the version is refused");
             None
         }
     }

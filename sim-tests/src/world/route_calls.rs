@@ -42,10 +42,7 @@ impl RouteCalls {
                 .map(|(_, count)| count)
                 .sum::<u64>()
         };
-        self.routes
-            .iter()
-            .map(|route| (route.name, sum(route.name)))
-            .collect()
+        self.routes.iter().map(|route| (route.name, sum(route.name))).collect()
     }
 
     /// Answers with any other status.

@@ -37,8 +37,7 @@ impl ScaleOut {
     pub async fn before_sale(&self) {
         if self.world.scenario.scales_out_early {
             self.begin().await;
-            self.until(|it| it.settled || self.waits_only_for_clocks(it))
-                .await;
+            self.until(|it| it.settled || self.waits_only_for_clocks(it)).await;
         }
     }
 
@@ -124,30 +123,14 @@ impl ScaleOut {
     /// The node closes all of its shards, and opens some of them again.
     async fn drain_and_return(&self, node: usize) {
         let path = |action| format!("members/{}/{action}?anyway=true", id(node));
-        self.request(
-            "away",
-            Some("node.drain"),
-            "POST",
-            &path("drain"),
-            &Value::Null,
-        )
-        .await;
-        let has_closed = || {
-            self.world
-                .running_node(node)
-                .is_some_and(|it| it.node.groups() == [0])
-        };
+        self.request("away", Some("node.drain"), "POST", &path("drain"), &Value::Null)
+            .await;
+        let has_closed = || self.world.running_node(node).is_some_and(|it| it.node.groups() == [0]);
         while !has_closed() {
             tokio::time::sleep(PAUSE).await;
         }
-        self.request(
-            "back",
-            Some("node.undrain"),
-            "POST",
-            &path("undrain"),
-            &Value::Null,
-        )
-        .await;
+        self.request("back", Some("node.undrain"), "POST", &path("undrain"), &Value::Null)
+            .await;
         self.rebalance("back").await;
         self.world.count("37 a shard node is drained and returns");
     }
@@ -165,26 +148,12 @@ impl ScaleOut {
     }
 
     /// Repeats a request until it is granted. `action` is its record in the audit log.
-    async fn request(
-        &self,
-        name: &str,
-        action: Option<&str>,
-        method: &str,
-        path: &str,
-        body: &Value,
-    ) {
+    async fn request(&self, name: &str, action: Option<&str>, method: &str, path: &str, body: &Value) {
         let path = format!("/operator/admin/{path}");
         for attempt in 0.. {
             let request = format!("scale-out-{name}-{}-{attempt}", action.unwrap_or(method));
-            if self
-                .operator
-                .ask(method, &path, &request, body)
-                .await
-                .is_some()
-            {
-                return action
-                    .into_iter()
-                    .for_each(|it| self.operator.granted(&request, it));
+            if self.operator.ask(method, &path, &request, body).await.is_some() {
+                return action.into_iter().for_each(|it| self.operator.granted(&request, it));
             }
             tokio::time::sleep(PAUSE).await;
         }
@@ -193,9 +162,7 @@ impl ScaleOut {
     async fn until(&self, holds: impl Fn(&MembersView) -> bool) {
         loop {
             tokio::time::sleep(PAUSE).await;
-            let members = self
-                .operator
-                .ask("GET", "/operator/admin/members", "", &Value::Null);
+            let members = self.operator.ask("GET", "/operator/admin/members", "", &Value::Null);
             let members = members.await.map(serde_json::from_value::<MembersView>);
             let members = members.map(|it| it.expect("the node has written it"));
             if members.is_some_and(|it| !it.outside && it.placement > 0 && holds(&it)) {

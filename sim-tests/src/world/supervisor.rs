@@ -89,15 +89,10 @@ impl Supervisor {
                         world.report_violation("upgrades_are_safe", found);
                     }
                     if reason.contains("injected") {
-                        world
-                            .fault_counts
-                            .count("19 a sync fails, and the node with it");
+                        world.fault_counts.count("19 a sync fails, and the node with it");
                     }
                     if reason.contains("no storage space") || reason.contains("StorageFull") {
-                        let found = format!(
-                            "node {} ended because its disk was full: {reason}",
-                            node + 1
-                        );
+                        let found = format!("node {} ended because its disk was full: {reason}", node + 1);
                         world.report_violation("full_disks_are_borne", found);
                     }
                     let world = self.world.clone();
@@ -110,9 +105,7 @@ impl Supervisor {
                     });
                 }
                 Report::Refuses(_) if corrupted => {
-                    world
-                        .fault_counts
-                        .count("18 a damaged node refuses to start");
+                    world.fault_counts.count("18 a damaged node refuses to start");
                     world.retire(node, Why::Damaged);
                 }
                 Report::Refuses(reason) => {
@@ -129,8 +122,7 @@ impl Supervisor {
             let Some(world) = self.world.upgrade() else {
                 return;
             };
-            let absent =
-                |machine: &&super::Machine| machine.process.state() == MachineState::Absent;
+            let absent = |machine: &&super::Machine| machine.process.state() == MachineState::Absent;
             let new_node = world.machines[..first_shard_node(&world.scenario)]
                 .iter()
                 .find(absent)
@@ -140,11 +132,7 @@ impl Supervisor {
                 *world.lock(&world.replacements_left) -= 1;
                 continue;
             };
-            self.note(&format!(
-                "node {} replaces node {}: {why:?}",
-                new_node + 1,
-                node + 1
-            ));
+            self.note(&format!("node {} replaces node {}: {why:?}", new_node + 1, node + 1));
             world.switch_on(new_node);
             world.lock(&world.members).insert(new_node);
             self.joined(&world, new_node).await;
@@ -184,8 +172,7 @@ impl Supervisor {
             method: "POST",
             path: &path,
         };
-        self.retry_until_granted(world, wanted, node, new_node)
-            .await;
+        self.retry_until_granted(world, wanted, node, new_node).await;
         loop {
             let members = self.members(world, node, new_node).await;
             let drained = members.is_some_and(|members| {
@@ -209,8 +196,7 @@ impl Supervisor {
             method: "DELETE",
             path: &path,
         };
-        self.retry_until_granted(world, wanted, node, new_node)
-            .await;
+        self.retry_until_granted(world, wanted, node, new_node).await;
         loop {
             let members = self.members(world, node, new_node).await;
             if members.is_some_and(|members| members.gone.contains(&id)) {
@@ -221,18 +207,8 @@ impl Supervisor {
     }
 
     /// Repeats a request until it is granted, with a new request id each time.
-    async fn retry_until_granted(
-        &self,
-        world: &World,
-        wanted: Wanted<'_>,
-        node: usize,
-        new_node: usize,
-    ) {
-        let Wanted {
-            action,
-            method,
-            path,
-        } = wanted;
+    async fn retry_until_granted(&self, world: &World, wanted: Wanted<'_>, node: usize, new_node: usize) {
+        let Wanted { action, method, path } = wanted;
         for attempt in 0.. {
             let name = format!("supervisor-{node}-{new_node}-{action}-{attempt}");
             match self.send(world, method, path, &name, node, new_node).await {
@@ -277,9 +253,7 @@ impl Supervisor {
         })?;
         let request = Request::builder().method(method).uri(path);
         let request = request.header("x-request-id", name);
-        let request = request
-            .body(Full::default())
-            .expect("a well formed request");
+        let request = request.body(Full::default()).expect("a well formed request");
         let (reply, answer) = oneshot::channel();
         running.inbox.send((request, reply)).await.ok()?;
         tokio::time::timeout(TIMEOUT, answer).await.ok()?.ok()

@@ -18,11 +18,7 @@ const TRIES: u32 = 12;
 const HOLD_SECONDS: u64 = 5;
 
 /// `None` if the run has no such event.
-pub async fn create_event(
-    world: &Arc<World>,
-    history: &Arc<History>,
-    main: &EventOnSale,
-) -> Option<EventOnSale> {
+pub async fn create_event(world: &Arc<World>, history: &Arc<History>, main: &EventOnSale) -> Option<EventOnSale> {
     if world.scenario.sign_ins == 0 {
         return None;
     }
@@ -38,14 +34,7 @@ pub(super) async fn create_rush(
     opens_in_ms: u64,
 ) -> EventOnSale {
     let entropy = world.scenario.entropy.rotate_left(23);
-    let organizer = Client::sign_in(
-        world.clone(),
-        history.clone(),
-        entropy,
-        "organizer",
-        "organizer",
-    )
-    .await;
+    let organizer = Client::sign_in(world.clone(), history.clone(), entropy, "organizer", "organizer").await;
     let opens_at = catalogue::text::time(ledger::Timestamp(
         crate::endpoint::Endpoint::now_ms(&**world) + opens_in_ms,
     ));
@@ -86,8 +75,7 @@ async fn buy(person: &Person) -> Option<()> {
     let mut token = String::new();
     for _ in 0..client.random().between(1, 2) {
         client.pause(0, 5_000).await;
-        let joined =
-            client.call_until_final(TRIES, "POST", "/api/v1/queue/join-unverified", None, &body);
+        let joined = client.call_until_final(TRIES, "POST", "/api/v1/queue/join-unverified", None, &body);
         let Reply::Answered(200, joined) = joined.await else {
             return None;
         };
@@ -106,16 +94,12 @@ async fn buy(person: &Person) -> Option<()> {
     client.pause(0, 3_000 * HOLD_SECONDS).await;
     let signed_in = person.with_token(&person.session().await?);
     let wanted = json!({"event_id": event, "best_available": {"count": 1}, "queue_token": token});
-    let reply = signed_in
-        .call("POST", "/api/v1/seats/reserve", None, &wanted)
-        .await;
+    let reply = signed_in.call("POST", "/api/v1/seats/reserve", None, &wanted).await;
     client.history().forbidden_request(ForbiddenRequest {
         who: client.name().to_owned(),
         what: "the token of an unverified join".to_owned(),
         reply,
         allowed: &["QUEUE_TOKEN_INVALID"],
     });
-    workload::buy_one(signed_in, person.event.clone())
-        .await
-        .map(drop)
+    workload::buy_one(signed_in, person.event.clone()).await.map(drop)
 }

@@ -20,11 +20,7 @@ const TEST_ATTEMPT: u8 = 99;
 /// Maximum number of deliveries of a refused webhook.
 const TRIES: u64 = 20;
 /// Delivers webhooks until the provider closes its queue. Runs without webhooks discard them.
-pub async fn deliver(
-    world: Weak<World>,
-    provider: Arc<Provider>,
-    mut webhooks: mpsc::UnboundedReceiver<Webhook>,
-) {
+pub async fn deliver(world: Weak<World>, provider: Arc<Provider>, mut webhooks: mpsc::UnboundedReceiver<Webhook>) {
     let mut number = 0;
     while let Some(webhook) = webhooks.recv().await {
         let Some(world) = world.upgrade() else { return };
@@ -59,12 +55,7 @@ pub async fn deliver(
                 kind,
                 ..webhook.clone()
             };
-            tokio::spawn(forge(
-                world.clone(),
-                provider.clone(),
-                forged,
-                random.clone(),
-            ));
+            tokio::spawn(forge(world.clone(), provider.clone(), forged, random.clone()));
         }
         if random.percent(bad / 3) {
             let test = Webhook {
@@ -90,13 +81,7 @@ async fn wait(world: &World, ms: u64) {
 }
 
 /// A real provider retries for days, so attempts are counted only after the faults and the upgrade have ended.
-async fn deliver_until_accepted(
-    world: &World,
-    provider: &Provider,
-    id: &str,
-    webhook: &Webhook,
-    random: &Stream,
-) {
+async fn deliver_until_accepted(world: &World, provider: &Provider, id: &str, webhook: &Webhook, random: &Stream) {
     let target = provider.webhook_target();
     let mut tries = 0;
     while tries < TRIES {
@@ -111,12 +96,7 @@ async fn deliver_until_accepted(
 
 /// Sends a provider's test webhook: correctly signed, about a payment that does not exist. It may be accepted, and then
 /// the payment is looked up and nothing else changes.
-async fn send_test(
-    world: Arc<World>,
-    provider: Arc<Provider>,
-    webhook: Webhook,
-    random: Arc<Stream>,
-) {
+async fn send_test(world: Arc<World>, provider: Arc<Provider>, webhook: Webhook, random: Arc<Stream>) {
     tokio::time::sleep(Duration::from_millis(random.between(1, 3_000))).await;
     let target = provider.webhook_target();
     if send(&world, "evt_test", &webhook, &target, &random).await == Some(200) {
@@ -134,11 +114,7 @@ async fn forge(world: Arc<World>, provider: Arc<Provider>, webhook: Webhook, ran
     match send(&world, "evt_forged", &webhook, &target, &random).await {
         Some(200..=299) => world.report_violation(
             "forged_webhooks_are_refused",
-            format!(
-                "`{}` of {} was accepted",
-                webhook.kind.name(),
-                webhook.order
-            ),
+            format!("`{}` of {} was accepted", webhook.kind.name(), webhook.order),
         ),
         Some(400..=499) => world.fault_counts.count("35 a forged webhook is refused"),
         _ => {}
@@ -163,19 +139,13 @@ async fn send(
 }
 
 /// Sends a webhook to a random core node. Returns the status of its answer.
-pub(super) async fn post(
-    world: &World,
-    request: Request<Full<Bytes>>,
-    random: &Stream,
-) -> Option<u16> {
+pub(super) async fn post(world: &World, request: Request<Full<Bytes>>, random: &Stream) -> Option<u16> {
     let uri = request.uri().clone();
     let running = world.running_member(random.next())?;
     let (reply, answer) = oneshot::channel();
     running.inbox.send((request, reply)).await.ok()?;
     let answer = tokio::time::timeout(Duration::from_secs(10), answer).await;
     let status = answer.ok()?.ok()?.status;
-    world
-        .route_calls
-        .count(&http::Method::POST, uri.path(), status);
+    world.route_calls.count(&http::Method::POST, uri.path(), status);
     Some(status)
 }

@@ -11,11 +11,7 @@ const KEY_BYTES_MAX: usize = 64;
 const REFERENCE_BYTES_MAX: usize = 80;
 
 /// An error of the API: status, code and message.
-pub(crate) struct Refusal(
-    pub(crate) u16,
-    pub(crate) &'static str,
-    pub(crate) &'static str,
-);
+pub(crate) struct Refusal(pub(crate) u16, pub(crate) &'static str, pub(crate) &'static str);
 
 const NOT_FOUND: Refusal = Refusal(404, "000", "HTTP Status Response - Not Found");
 
@@ -41,21 +37,13 @@ pub(crate) fn reference_of(body: &Value) -> Result<&str, Refusal> {
 
 impl Account {
     /// Status and body of the answer. `path` includes the query.
-    pub fn answer(
-        &mut self,
-        method: &str,
-        path: &str,
-        headers: &[(&str, &str)],
-        body: &[u8],
-    ) -> (u16, Vec<u8>) {
+    pub fn answer(&mut self, method: &str, path: &str, headers: &[(&str, &str)], body: &[u8]) -> (u16, Vec<u8>) {
         let header = |name: &str| {
             let found = headers.iter().find(|it| it.0.eq_ignore_ascii_case(name));
             found.map_or("", |it| it.1)
         };
         let answer = match method {
-            _ if header("x-api-key") != self.api_key => {
-                Err(Refusal(401, "000", "HTTP Status Response - Unauthorized"))
-            }
+            _ if header("x-api-key") != self.api_key => Err(Refusal(401, "000", "HTTP Status Response - Unauthorized")),
             "GET" => self.get(path).map(|body| (200, body)),
             "POST" => self.post(path, header("idempotency-key"), body),
             _ => Err(NOT_FOUND),
@@ -65,8 +53,7 @@ impl Account {
                 401 | 403 => "security",
                 _ => "validation",
             };
-            let error =
-                json!({"status": status, "errorCode": code, "message": message, "errorType": kind});
+            let error = json!({"status": status, "errorCode": code, "message": message, "errorType": kind});
             (status, error.to_string())
         });
         (status, body.into_bytes())
@@ -98,11 +85,9 @@ impl Account {
         let answer = match without_version(path).split('/').collect::<Vec<_>>()[..] {
             ["paymentMethods"] => return Ok((200, payment_methods(&body).to_string())),
             ["sessions"] => self.open_session(&body)?,
-            [
-                "payments",
-                payment,
-                kind @ ("captures" | "refunds" | "reversals"),
-            ] => self.modify(payment, kind, &body)?,
+            ["payments", payment, kind @ ("captures" | "refunds" | "reversals")] => {
+                self.modify(payment, kind, &body)?
+            }
             _ => return Err(NOT_FOUND),
         };
         let answer = answer.to_string();
@@ -125,11 +110,7 @@ pub(crate) fn allowed_methods(body: &Value) -> Vec<&'static str> {
     let allowed = body["allowedPaymentMethods"].as_array();
     let is_allowed = |name: &&str| allowed.is_none_or(|all| all.iter().any(|it| it == name));
     let country = body["countryCode"].as_str();
-    let is_offered = |it: &&Method| {
-        it.country
-            .zip(country)
-            .is_none_or(|(own, asked)| own == asked)
-    };
+    let is_offered = |it: &&Method| it.country.zip(country).is_none_or(|(own, asked)| own == asked);
     let offered = METHODS.iter().filter(is_offered);
     offered.map(|it| it.kind).filter(is_allowed).collect()
 }

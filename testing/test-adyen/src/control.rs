@@ -73,9 +73,10 @@ impl Account {
         let payment = &self.payments[self.position(reference)?];
         let events = self.events.iter().filter(|it| it.payment() == reference);
         let webhooks = events.skip(known as usize).map(|it| self.item(it));
-        let refunds = payment.refunds.iter().map(
-            |it| json!({"reference": it.reference, "value": it.value, "has_failed": it.has_failed}),
-        );
+        let refunds = payment
+            .refunds
+            .iter()
+            .map(|it| json!({"reference": it.reference, "value": it.value, "has_failed": it.has_failed}));
         let disputes = payment.chargebacks.iter().map(|it| {
             json!({"reference": it.reference, "value": it.value, "is_reversed": it.is_reversed, "is_second": it.is_second})
         });

@@ -83,12 +83,7 @@ impl Account {
 
     /// The report always names the dispute. After the first chargeback, a webhook does so only with `names_reversed_disputes`, and
     /// otherwise has the payment's reference as its `pspReference`.
-    fn announce_dispute(
-        &mut self,
-        dispute: &str,
-        code: &'static str,
-        kind: &str,
-    ) -> Result<(), String> {
+    fn announce_dispute(&mut self, dispute: &str, code: &'static str, kind: &str) -> Result<(), String> {
         let (at, &mut Chargeback { value, .. }) = self.dispute_mut(dispute)?;
         let mut event = self.bank_event(at, code).because("Other Fraud");
         event.value = value;

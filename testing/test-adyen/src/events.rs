@@ -126,9 +126,7 @@ impl Account {
     /// [`Self::hmac_key`] is not hexadecimal.
     pub fn webhook(&self, events: &[Event]) -> Vec<u8> {
         let items = events.iter().map(|event| self.item(event));
-        let items: Vec<Value> = items
-            .map(|item| json!({ "NotificationRequestItem": item }))
-            .collect();
+        let items: Vec<Value> = items.map(|item| json!({ "NotificationRequestItem": item })).collect();
         let body = json!({"live": "false", "notificationItems": items});
         body.to_string().into_bytes()
     }
@@ -177,9 +175,8 @@ impl Account {
             ..
         } = event;
         let account = &self.merchant_account;
-        let signed = format!(
-            "{reference}:{original}:{account}:{merchant_reference}:{value}:{currency}:{code}:{success}"
-        );
+        let signed =
+            format!("{reference}:{original}:{account}:{merchant_reference}:{value}:{currency}:{code}:{success}");
         let byte = |at: usize| u8::from_str_radix(&self.hmac_key[at..at + 2], 16);
         let key: Result<Vec<u8>, _> = (0..self.hmac_key.len()).step_by(2).map(byte).collect();
         let mac = Hmac::<Sha256>::new_from_slice(&key.expect("a hexadecimal key"));

@@ -53,12 +53,7 @@ impl Account {
         self.undo_capture(payment, failure.raw, Some(failure))
     }
 
-    fn undo_capture(
-        &mut self,
-        payment: &str,
-        reason: &str,
-        failure: Option<Failure>,
-    ) -> Result<(), String> {
+    fn undo_capture(&mut self, payment: &str, reason: &str, failure: Option<Failure>) -> Result<(), String> {
         let at = self.position(payment)?;
         let known = &mut self.payments[at];
         if known.state != State::Captured || known.charged_back() > 0 {
@@ -149,13 +144,7 @@ impl Account {
 
     /// Adds an event, and its line of the type `kind` to the next report.
     fn announce(&mut self, at: usize, event: Event, kind: &'static str) {
-        self.book(
-            at,
-            kind,
-            &event.reference,
-            &event.merchant_reference,
-            event.value,
-        );
+        self.book(at, kind, &event.reference, &event.merchant_reference, event.value);
         self.emit_modification(at, event);
     }
 }

@@ -7,12 +7,7 @@ use test_adyen::{Account, Server, Webhooks};
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() {
-    let server = Server::start(
-        Account::new("OperaECOM"),
-        Webhooks::default(),
-        Arc::default(),
-    )
-    .await;
+    let server = Server::start(Account::new("OperaECOM"), Webhooks::default(), Arc::default()).await;
     println!("{}", server.address);
     std::future::pending::<()>().await;
 }

@@ -17,15 +17,9 @@ fn refund_refusal(payment: &Payment, value: u64) -> Option<&'static str> {
         (State::Authorised, _) => "Transaction hasn't been captured, refund not possible",
         (State::Cancelled | State::CaptureFailed, _) => NO_BALANCE,
         _ if value <= payment.balance() => return None,
-        (_, (true, false)) if is_empty => {
-            "Already fully refunded, no balance available for new requested refund"
-        }
-        (_, (false, true)) if is_empty => {
-            "Already fully disputed, no balance available for new requested refund"
-        }
-        (_, (true, true)) => {
-            "Partially refunded and partially disputed, no balance available for new requested refund"
-        }
+        (_, (true, false)) if is_empty => "Already fully refunded, no balance available for new requested refund",
+        (_, (false, true)) if is_empty => "Already fully disputed, no balance available for new requested refund",
+        (_, (true, true)) => "Partially refunded and partially disputed, no balance available for new requested refund",
         (_, (true, false)) => "Already partially refunded, new requested refund amount too high",
         (_, (false, true)) => "Already partially disputed, new requested refund amount too high",
         (_, (false, false)) => "Requested refund amount too high",
@@ -34,17 +28,8 @@ fn refund_refusal(payment: &Payment, value: u64) -> Option<&'static str> {
 
 impl Account {
     /// `kind` is the last part of the path.
-    pub(crate) fn modify(
-        &mut self,
-        payment: &str,
-        kind: &str,
-        body: &Value,
-    ) -> Result<Value, Refusal> {
-        let unknown = Refusal(
-            422,
-            "167",
-            "Original pspReference required for this operation",
-        );
+    pub(crate) fn modify(&mut self, payment: &str, kind: &str, body: &Value) -> Result<Value, Refusal> {
+        let unknown = Refusal(422, "167", "Original pspReference required for this operation");
         let at = self.position(payment).map_err(|_| unknown)?;
         let (reference, merchant_reference) = (self.new_reference(), reference_of(body)?);
         let known = &self.payments[at];
@@ -56,9 +41,7 @@ impl Account {
         let mut event = Event::of(known, code, self.now_ms);
         event = event.about(&reference, merchant_reference, value);
         let refusal = match code {
-            _ if currency != known.currency => {
-                Some("Modification in different currency than authorisation".to_owned())
-            }
+            _ if currency != known.currency => Some("Modification in different currency than authorisation".to_owned()),
             "CAPTURE" => self.capture(at, &event),
             "CANCEL_OR_REFUND" if known.is_open() => {
                 event.action = "cancel";
@@ -121,13 +104,7 @@ impl Account {
                 has_failed: false,
                 is_reversed: false,
             });
-            self.book(
-                at,
-                "Refunded",
-                &event.reference,
-                &event.merchant_reference,
-                event.value,
-            );
+            self.book(at, "Refunded", &event.reference, &event.merchant_reference, event.value);
         }
         refusal
     }
@@ -136,11 +113,7 @@ impl Account {
     ///
     /// # Errors
     /// Why it is refused.
-    pub fn refund_in_customer_area(
-        &mut self,
-        payment: &str,
-        amount: u64,
-    ) -> Result<String, String> {
+    pub fn refund_in_customer_area(&mut self, payment: &str, amount: u64) -> Result<String, String> {
         let (at, reference) = (self.position(payment)?, self.new_reference());
         let known = &self.payments[at];
         let event = Event::of(known, "REFUND", self.now_ms);

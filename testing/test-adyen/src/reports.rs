@@ -37,14 +37,7 @@ fn decimal(value: u64, currency: &str) -> String {
 
 impl Account {
     /// Adds a line about the payment at `at`. Adyen's commission is 1 % of what is settled.
-    pub(crate) fn book(
-        &mut self,
-        at: usize,
-        kind: &str,
-        modification: &str,
-        modification_reference: &str,
-        value: u64,
-    ) {
+    pub(crate) fn book(&mut self, at: usize, kind: &str, modification: &str, modification_reference: &str, value: u64) {
         let payment = &self.payments[at];
         let (currency, method) = (&payment.currency, &payment.method);
         let commission = if kind == "Settled" { value / 100 } else { 0 };

@@ -78,11 +78,7 @@ impl Server {
             tokio::spawn(listen(listener, shared.clone())),
             tokio::spawn(report(shared.clone(), webhooks)),
         ];
-        Self {
-            address,
-            shared,
-            tasks,
-        }
+        Self { address, shared, tasks }
     }
 
     /// For `payments.url` and `payments.report_url`.
@@ -115,17 +111,12 @@ async fn listen(listener: TcpListener, shared: Arc<Shared>) {
         let serving = hyper::server::conn::http1::Builder::new();
         tokio::spawn(async move {
             // The client may close the connection at any time.
-            let _ = serving
-                .serve_connection(TokioIo::new(stream), service)
-                .await;
+            let _ = serving.serve_connection(TokioIo::new(stream), service).await;
         });
     }
 }
 
-async fn answer(
-    shared: Arc<Shared>,
-    request: hyper::Request<Incoming>,
-) -> Result<Response, Infallible> {
+async fn answer(shared: Arc<Shared>, request: hyper::Request<Incoming>) -> Result<Response, Infallible> {
     let (head, body) = request.into_parts();
     let body = body.collect().await.map(|it| it.to_bytes());
     let (body, path) = (body.unwrap_or_default(), head.uri.to_string());
@@ -167,10 +158,7 @@ fn hosted_page(account: &mut Account, path: &str, form: &[u8]) -> Response {
             Ok(paid) => return respond(303, ("location", &paid.return_url), Vec::new()),
             Err(why) => why,
         },
-        Some((_, method)) => account
-            .refuse(path, method)
-            .err()
-            .unwrap_or("Refused".to_owned()),
+        Some((_, method)) => account.refuse(path, method).err().unwrap_or("Refused".to_owned()),
         None => String::new(),
     };
     let methods = account.session(path).into_iter().flat_map(|it| &it.methods);
@@ -205,9 +193,7 @@ async fn report(shared: Arc<Shared>, webhooks: Webhooks) {
         }
         let body = shared.account().webhook(&events);
         let mut connection = Connection::new(address);
-        let answer = connection
-            .call(&Request::post(&path, &body), DEADLINE)
-            .await;
+        let answer = connection.call(&Request::post(&path, &body), DEADLINE).await;
         if answer.is_ok_and(|answer| (200..300).contains(&answer.status)) {
             accepted += count;
         }

@@ -196,11 +196,7 @@ impl Account {
 
     fn new_payment(&mut self, id_or_url: &str, method: &str) -> Result<Payment, String> {
         let session = self.session(id_or_url).ok_or("no such session")?.clone();
-        let kind = if BRANDS.contains(&method) {
-            "scheme"
-        } else {
-            method
-        };
+        let kind = if BRANDS.contains(&method) { "scheme" } else { method };
         if !session.methods.iter().any(|it| it == kind) {
             return Err(format!("the page does not offer {method}"));
         }

@@ -17,32 +17,21 @@ fn post(account: &mut Account, path: &str, value: u64, mut body: Value) -> Value
 /// Gross credits less gross debits of a new report.
 fn reported(account: &mut Account) -> i64 {
     let number = account.pay_out();
-    let path = format!(
-        "/reports/download/MerchantAccount/Opera/settlement_detail_report_batch_{number}.csv"
-    );
+    let path = format!("/reports/download/MerchantAccount/Opera/settlement_detail_report_batch_{number}.csv");
     let (_, report) = account.answer("GET", &path, &[("x-api-key", API_KEY)], &[]);
     let report = String::from_utf8(report).expect("text");
-    let cents = |cell: &str| {
-        format!("0{}", cell.replace('.', ""))
-            .parse::<i64>()
-            .expect("an amount")
-    };
-    let lines = report
-        .lines()
-        .skip(1)
-        .map(|line| Vec::from_iter(line.split(',')));
+    let cents = |cell: &str| format!("0{}", cell.replace('.', "")).parse::<i64>().expect("an amount");
+    let lines = report.lines().skip(1).map(|line| Vec::from_iter(line.split(',')));
     let of_payments = lines.filter(|cells| !cells[2].is_empty());
-    of_payments
-        .map(|cells| cents(cells[11]) - cents(cells[10]))
-        .sum()
+    of_payments.map(|cells| cents(cells[11]) - cents(cells[10])).sum()
 }
 
 #[test]
-fn books_reports_and_webhooks_agree_after_repetitions_and_duplicate_disputes() -> Result<(), String>
-{
+fn books_reports_and_webhooks_agree_after_repetitions_and_duplicate_disputes() -> Result<(), String> {
     let account = &mut Account::new("Opera");
     account.modification_reference = ModificationReference::Omitted;
-    let session = json!({"reference": "order", "returnUrl": "https://shop.example", "mode": "hosted", "countryCode": "NL"});
+    let session =
+        json!({"reference": "order", "returnUrl": "https://shop.example", "mode": "hosted", "countryCode": "NL"});
     let session = post(account, "sessions", 10_000, session);
     let page = session["url"].as_str().ok_or("no page")?;
     assert!(account.pay(page, "bcmc").is_err(), "it is for Belgium");
@@ -68,20 +57,14 @@ fn books_reports_and_webhooks_agree_after_repetitions_and_duplicate_disputes() -
     account.reverse_dispute(&duplicate)?;
     account.reverse_dispute(&first)?;
     account.charge_back_again(&first)?;
-    assert_eq!(
-        (account.payments()[0].net(), reported(account)),
-        (-3_000, -3_000)
-    );
+    assert_eq!((account.payments()[0].net(), reported(account)), (-3_000, -3_000));
 
     let webhook: Value = serde_json::from_slice(&account.webhook(account.events())).expect("JSON");
     let item = |at: usize| &webhook["notificationItems"][at]["NotificationRequestItem"];
     let (failed, repeated, reversed) = (item(3), item(6), item(9));
     assert_eq!(failed["additionalData"]["refusalReasonCode"], "4");
     assert_eq!(failed.get("merchantReference"), None);
-    assert_eq!(
-        [&failed["pspReference"], &repeated["pspReference"]],
-        [refund; 2]
-    );
+    assert_eq!([&failed["pspReference"], &repeated["pspReference"]], [refund; 2]);
     assert!(failed["eventDate"].as_str() < repeated["eventDate"].as_str());
     assert_eq!(reversed["pspReference"], *payment);
     assert_eq!(reversed.get("originalReference"), None);

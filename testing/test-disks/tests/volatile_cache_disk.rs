@@ -160,21 +160,9 @@ fn cache_modes_are_parsed_from_text() {
     let parse = |text: &str| text.parse::<CacheMode>().ok();
     let early_writes = Some(7);
     assert_eq!(parse("lose-unsynced"), Some(LOSE_ALL_UNSYNCED));
-    assert_eq!(
-        parse("lose-unsynced:7"),
-        Some(CacheMode::HonestSyncs { early_writes })
-    );
-    assert_eq!(
-        parse("ignore-syncs:7"),
-        Some(CacheMode::IgnoredSyncs { seed: 7 })
-    );
-    for text in [
-        "",
-        "ignore-syncs",
-        "lose-unsynced:",
-        "lose-unsynced:x",
-        "other",
-    ] {
+    assert_eq!(parse("lose-unsynced:7"), Some(CacheMode::HonestSyncs { early_writes }));
+    assert_eq!(parse("ignore-syncs:7"), Some(CacheMode::IgnoredSyncs { seed: 7 }));
+    for text in ["", "ignore-syncs", "lose-unsynced:", "lose-unsynced:x", "other"] {
         assert_eq!(parse(text), None, "{text}");
     }
 }

@@ -44,11 +44,7 @@ impl World {
 
     /// Usually the given buyer.
     pub fn mostly(&self, buyer: BuyerId) -> BuyerId {
-        if self.rng.one_in(12) {
-            self.buyer()
-        } else {
-            buyer
-        }
+        if self.rng.one_in(12) { self.buyer() } else { buyer }
     }
 
     pub fn amount(&self) -> u64 {
@@ -150,12 +146,7 @@ impl World {
     }
 
     /// Up to `count` seats in one or more sections. `None` if the event is sold out.
-    pub fn legs(
-        &self,
-        plan: &EventPlan,
-        count: usize,
-        own: Option<OrderId>,
-    ) -> Option<Vec<LegWant>> {
+    pub fn legs(&self, plan: &EventPlan, count: usize, own: Option<OrderId>) -> Option<Vec<LegWant>> {
         let mut sections: Vec<u16> = (0..plan.sections.len() as u16).collect();
         let (mut legs, mut left) = (Vec::new(), count);
         while left > 0 && !sections.is_empty() {
@@ -175,12 +166,7 @@ impl World {
     }
 
     /// As [`Self::legs`], sometimes with the seats of a section in several legs, as only the box office can have them.
-    pub fn group_legs(
-        &self,
-        plan: &EventPlan,
-        count: usize,
-        own: Option<OrderId>,
-    ) -> Option<Vec<LegWant>> {
+    pub fn group_legs(&self, plan: &EventPlan, count: usize, own: Option<OrderId>) -> Option<Vec<LegWant>> {
         let mut legs = Vec::new();
         for LegWant { shard, want } in self.legs(plan, count, own)? {
             let Want::Seats { section, seats } = want else {
@@ -196,13 +182,7 @@ impl World {
     }
 
     /// Up to `count` seats of one section, usually ones that are available, blocked, or held by the order `own`.
-    fn leg(
-        &self,
-        plan: &EventPlan,
-        section: SectionNo,
-        count: usize,
-        own: Option<OrderId>,
-    ) -> Option<LegWant> {
+    fn leg(&self, plan: &EventPlan, section: SectionNo, count: usize, own: Option<OrderId>) -> Option<LegWant> {
         let (event, planned) = (plan.event, plan.section(section)?);
         let (key, shard) = (SectionKey { event, section }, planned.shard);
         let table = self.shard(shard).seats();

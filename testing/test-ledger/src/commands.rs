@@ -3,9 +3,7 @@
 use ledger::command::*;
 use ledger::credit::Account;
 use ledger::events::EventPlan;
-use ledger::payments::{
-    ClaimTry, PaymentDue, PaymentResult, PaymentStep, RefundStatus, ReportedRefund,
-};
+use ledger::payments::{ClaimTry, PaymentDue, PaymentResult, PaymentStep, RefundStatus, ReportedRefund};
 use ledger::scan::{ScanAction, ScanId};
 use ledger::*;
 
@@ -14,10 +12,7 @@ pub const ISSUER: IssuerId = IssuerId(1);
 /// Payment method and reference of cash that the box office takes.
 pub const CASH: &str = "office:cash:1";
 /// The promo code of tests that have only one.
-pub const CODE: VoucherCode = VoucherCode {
-    voucher: 1,
-    single: 0,
-};
+pub const CODE: VoucherCode = VoucherCode { voucher: 1, single: 0 };
 
 pub fn account(buyer: BuyerId) -> Account {
     Account {

@@ -6,11 +6,8 @@ pub const EVENT: EventId = EventId(0x5030);
 
 /// FNV-1a.
 fn number(name: &str) -> u128 {
-    let step = |hash: u128, byte: u8| {
-        (hash ^ u128::from(byte)).wrapping_mul(0x0000_0000_0100_0000_0000_0000_0000_013b)
-    };
-    name.bytes()
-        .fold(0x6c62_272e_07bb_0142_62b8_2175_6295_c58d, step)
+    let step = |hash: u128, byte: u8| (hash ^ u128::from(byte)).wrapping_mul(0x0000_0000_0100_0000_0000_0000_0000_013b);
+    name.bytes().fold(0x6c62_272e_07bb_0142_62b8_2175_6295_c58d, step)
 }
 
 pub fn buyer(name: &str) -> BuyerId {

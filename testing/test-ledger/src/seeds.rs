@@ -29,9 +29,8 @@ pub fn run<S: Scenario>(seed: u64, mut scenario: S, play: fn(&mut S)) -> Result<
 pub fn report(seed: u64, world: &World) -> String {
     let log = world.entries();
     let latest = log[log.len().saturating_sub(REPORTED_MAX)..].iter();
-    let lines = latest.map(|(shard, stamp, command, outcome)| {
-        format!("{} {shard}: {command:?} -> {outcome:?}\n", stamp.at.0)
-    });
+    let lines =
+        latest.map(|(shard, stamp, command, outcome)| format!("{} {shard}: {command:?} -> {outcome:?}\n", stamp.at.0));
     let lines: String = lines.collect();
     format!("{lines}Seed {seed} has failed; the reason stands above the commands.")
 }

@@ -118,20 +118,11 @@ impl World {
     }
 
     /// The command with the first `limit` messages of an outbox, and the numbers of its first and last message.
-    pub fn delivery(
-        &self,
-        from: ShardId,
-        to: ShardId,
-        limit: usize,
-    ) -> Option<(Command, u64, u64)> {
+    pub fn delivery(&self, from: ShardId, to: ShardId, limit: usize) -> Option<(Command, u64, u64)> {
         let (first, messages) = self.shard(from).outbox(to)?.from(0, limit);
         let messages: Vec<_> = messages.cloned().collect();
         let last = first + (messages.len() as u64).checked_sub(1)?;
-        let command = Command::Deliver {
-            from,
-            first,
-            messages,
-        };
+        let command = Command::Deliver { from, first, messages };
         Some((command, first, last))
     }
 
@@ -140,10 +131,7 @@ impl World {
         let Some((command, first, through)) = self.delivery(from, to, limit) else {
             return 0;
         };
-        assert_eq!(
-            self.apply(to, &command),
-            Ok(Acceptance::Delivered { through })
-        );
+        assert_eq!(self.apply(to, &command), Ok(Acceptance::Delivered { through }));
         self.apply(from, &Command::Acknowledge { to, through })
             .expect("delivered messages were sent");
         (through - first) as usize + 1
@@ -179,22 +167,13 @@ impl World {
 pub fn restored(shard: &Ledger) -> Ledger {
     let parts: Vec<Part> = shard.parts().collect();
     let copy = Ledger::from_parts(parts.clone()).expect("the parts come from a ledger");
-    assert_eq!(
-        parts,
-        copy.parts().collect::<Vec<_>>(),
-        "a snapshot changed the state"
-    );
-    assert_eq!(
-        shard.digest(),
-        copy.digest(),
-        "a snapshot changed the digest"
-    );
+    assert_eq!(parts, copy.parts().collect::<Vec<_>>(), "a snapshot changed the state");
+    assert_eq!(shard.digest(), copy.digest(), "a snapshot changed the digest");
     assert_eq!(
         shard.next_due(),
         copy.next_due(),
         "a snapshot changed the next deadline"
     );
-    copy.check_invariants()
-        .expect("a snapshot preserves the invariants");
+    copy.check_invariants().expect("a snapshot preserves the invariants");
     copy
 }

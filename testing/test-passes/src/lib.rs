@@ -112,8 +112,7 @@ impl Chain {
         let openssl = debian("openssl", "openssl")?;
         let folder = tempfile::tempdir().expect("a directory");
         let chain = Self { openssl, folder };
-        let extensions =
-            "[ca]\nbasicConstraints=critical,CA:TRUE\n[pass]\nkeyUsage=critical,digitalSignature\n";
+        let extensions = "[ca]\nbasicConstraints=critical,CA:TRUE\n[pass]\nkeyUsage=critical,digitalSignature\n";
         chain.write("extensions", extensions.as_bytes());
         chain.run("req -x509 -newkey rsa:2048 -nodes -days 3650 -subj /CN=Root -keyout root.key -out root.pem");
         chain.issue("wwdr", "/CN=Developer Relations/OU=G4", "root", "ca", 3_000);
@@ -166,8 +165,7 @@ impl Chain {
     }
 
     pub fn certificate(&self) -> PassCertificate {
-        let [certificate, key, issuer] =
-            ["pass.pem", "pass.key", "wwdr.pem"].map(|name| self.read(name));
+        let [certificate, key, issuer] = ["pass.pem", "pass.key", "wwdr.pem"].map(|name| self.read(name));
         PassCertificate::read(&certificate, &key, &issuer).expect("they fit together")
     }
 }

@@ -22,9 +22,7 @@ pub(super) fn on_path(name: &str) -> Option<PathBuf> {
 }
 
 pub(super) fn postgres() -> Option<PathBuf> {
-    let versions = std::fs::read_dir("/usr/lib/postgresql")
-        .into_iter()
-        .flatten();
+    let versions = std::fs::read_dir("/usr/lib/postgresql").into_iter().flatten();
     let folders = versions.flatten().map(|version| version.path().join("bin"));
     let newest = folders.filter(|it| it.join("initdb").is_file()).max();
     newest.or_else(|| Some(on_path("initdb")?.parent()?.to_owned()))
@@ -125,9 +123,7 @@ pub(super) fn cargo(name: &str, package: &str) -> Result<PathBuf, String> {
     let mut install = Command::new(cargo);
     // It would keep the build directory locked.
     install.env_remove("CARGO_TARGET_DIR");
-    install.args([
-        "install", "--quiet", "--locked", "--debug", package, "--root",
-    ]);
+    install.args(["install", "--quiet", "--locked", "--debug", package, "--root"]);
     run(install.arg(&dir))?;
     Ok(program)
 }
@@ -135,11 +131,7 @@ pub(super) fn cargo(name: &str, package: &str) -> Result<PathBuf, String> {
 /// A name for the folder of a package.
 fn folder(package: &str) -> String {
     let plain = |letter: char| {
-        if letter.is_alphanumeric() {
-            letter
-        } else {
-            '-'
-        }
+        if letter.is_alphanumeric() { letter } else { '-' }
     };
     package.chars().map(plain).collect()
 }
@@ -148,8 +140,7 @@ fn folder(package: &str) -> String {
 pub(super) fn lock(name: &str) -> File {
     let dir = directory();
     std::fs::create_dir_all(&dir).expect("the build directory can be written");
-    let file =
-        File::create(dir.join(format!("{name}.lock"))).expect("the build directory can be written");
+    let file = File::create(dir.join(format!("{name}.lock"))).expect("the build directory can be written");
     file.lock().expect("files can be locked");
     file
 }

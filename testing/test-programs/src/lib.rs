@@ -109,10 +109,7 @@ fn missing(reason: &str) {
 /// Counts the calling test as skipped, because the system does not permit what it needs. The caller has to return.
 pub fn skip(reason: &str) {
     let thread = std::thread::current();
-    let line = format!(
-        "{} was skipped: it {reason}",
-        thread.name().unwrap_or("a test")
-    );
+    let line = format!("{} was skipped: it {reason}", thread.name().unwrap_or("a test"));
     eprintln!("{line}");
     if let Some(path) = std::env::var_os(SKIPPED_FILE) {
         let file = File::options().create(true).append(true).open(path);

@@ -15,8 +15,8 @@ use catalogue::blobs::BlobStore;
 use catalogue::feed::{Fact, FeedError, FeedLine};
 use catalogue::subscriptions::{Subscription, SubscriptionId, Subscriptions};
 use catalogue::{
-    AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, Drafts,
-    EventRecord, House, KeyId, KeyRecord,
+    AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, Drafts, EventRecord, House, KeyId,
+    KeyRecord,
 };
 use cluster::route::Router;
 use futures::FutureExt;
@@ -109,9 +109,7 @@ impl State {
         command: &CatalogueCommand,
     ) -> CatalogueOutcome {
         let mut facts = Vec::new();
-        let outcome = self
-            .catalogue
-            .apply_reported(at, entry, command, &mut facts);
+        let outcome = self.catalogue.apply_reported(at, entry, command, &mut facts);
         let facts = facts.into_iter().map(|fact| Fact::Audit(Box::new(fact)));
         self.feeds[usize::from(SYSTEM.0)].append(1, at, facts);
         outcome
@@ -191,10 +189,7 @@ impl LocalBackend {
     /// Finishes an upgrade of the cluster.
     pub fn upgrade(&self, version: u16) {
         let raise = CatalogueCommand::RaiseVersion { to: version };
-        self.lock()
-            .catalogue
-            .apply(&raise)
-            .expect("a later version");
+        self.lock().catalogue.apply(&raise).expect("a later version");
         for shard in self.router().expect("a cluster").shards() {
             let set = self.apply(shard, &Command::SetVersion { version });
             assert_eq!(set.outcome, Ok(Acceptance::VersionSet { version }));
@@ -233,9 +228,7 @@ impl LocalBackend {
 
     /// Closes a shard that has lost nothing, as the start of its first repair does.
     pub fn close_for_repair(&self, shard: ShardId) {
-        self.lock().ledgers[usize::from(shard.0) - 1]
-            .0
-            .begin_generation(1);
+        self.lock().ledgers[usize::from(shard.0) - 1].0.begin_generation(1);
     }
 
     /// Changes the catalogue as the restore of a backup does.
@@ -360,11 +353,7 @@ impl LocalBackend {
     pub fn copy(&self) -> (Vec<Ledger>, Catalogue, People) {
         let state = self.lock();
         (
-            state
-                .ledgers
-                .iter()
-                .map(|(ledger, _)| ledger.clone())
-                .collect(),
+            state.ledgers.iter().map(|(ledger, _)| ledger.clone()).collect(),
             state.catalogue.clone(),
             state.people.clone(),
         )
@@ -375,18 +364,14 @@ impl LocalBackend {
     pub fn unchanged_since(&self, copy: &mut (Vec<Ledger>, Catalogue, People)) -> bool {
         let (at, draw) = (self.now(), [0; 32]);
         let state = self.lock();
-        let same = state
-            .ledgers
-            .iter()
-            .zip(&mut copy.0)
-            .all(|((now, _), before)| {
-                while before.applied() < now.applied() {
-                    before
-                        .apply(Stamp { at, entropy: draw }, &Command::Tick)
-                        .expect("a tick is never refused");
-                }
-                now.digest() == before.digest()
-            });
+        let same = state.ledgers.iter().zip(&mut copy.0).all(|((now, _), before)| {
+            while before.applied() < now.applied() {
+                before
+                    .apply(Stamp { at, entropy: draw }, &Command::Tick)
+                    .expect("a tick is never refused");
+            }
+            now.digest() == before.digest()
+        });
         same && state.catalogue == copy.1 && state.people == copy.2
     }
 
@@ -425,15 +410,8 @@ impl LocalBackend {
             let outcome = self.apply(shard, &Command::InstallEvent(Box::new(record.plan.clone())));
             assert_eq!(outcome.outcome, Ok(Acceptance::EventInstalled));
             let (event, version) = (record.plan.event, record.plan.version);
-            let installed = CatalogueCommand::RecordInstalled {
-                event,
-                shard,
-                version,
-            };
-            self.lock()
-                .catalogue
-                .apply(&installed)
-                .expect("the event exists");
+            let installed = CatalogueCommand::RecordInstalled { event, shard, version };
+            self.lock().catalogue.apply(&installed).expect("the event exists");
         }
         for shard in shards {
             let events = self.read_ledger(shard, |ledger| ledger.seats().event_ids());
@@ -481,16 +459,7 @@ impl LocalBackend {
                     .collect()
             });
             for (to, first, messages) in batches {
-                let delivered = self
-                    .apply(
-                        to,
-                        &Command::Deliver {
-                            from,
-                            first,
-                            messages,
-                        },
-                    )
-                    .outcome;
+                let delivered = self.apply(to, &Command::Deliver { from, first, messages }).outcome;
                 let Ok(Acceptance::Delivered { through }) = delivered else {
                     panic!("not delivered: {delivered:?}");
                 };
@@ -509,12 +478,7 @@ impl LocalBackend {
         self.apply_stamped(shard, Stamp { at, entropy }, command)
     }
 
-    pub(crate) fn apply_stamped(
-        &self,
-        shard: ShardId,
-        stamp: Stamp,
-        command: &Command,
-    ) -> Committed<Outcome> {
+    pub(crate) fn apply_stamped(&self, shard: ShardId, stamp: Stamp, command: &Command) -> Committed<Outcome> {
         let (mut state, at) = (self.lock(), stamp.at);
         let (ledger, index) = &mut state.ledgers[usize::from(shard.0) - 1];
         let outcome = ledger.apply(stamp, command);
@@ -531,9 +495,7 @@ impl LocalBackend {
     }
 
     pub(crate) fn lock(&self) -> MutexGuard<'_, State> {
-        self.state
-            .lock()
-            .expect("no test thread panics under the lock")
+        self.state.lock().expect("no test thread panics under the lock")
     }
 }
 
@@ -579,11 +541,7 @@ impl Shards for LocalBackend {
         .boxed()
     }
 
-    fn read(
-        &self,
-        shard: ShardId,
-        look: &mut dyn FnMut(&Ledger, Freshness),
-    ) -> Result<(), NoReplica> {
+    fn read(&self, shard: ShardId, look: &mut dyn FnMut(&Ledger, Freshness)) -> Result<(), NoReplica> {
         if self.absent_replica.load(Ordering::Relaxed) == u64::from(shard.0) {
             return Err(NoReplica { shard });
         }
@@ -615,9 +573,7 @@ impl SaleBackend for LocalBackend {
     fn entropy(&self, bytes: &mut [u8]) {
         for byte in bytes {
             // An odd step visits every value once: the bytes are not random, but they do not repeat.
-            let next = self
-                .random
-                .fetch_add(0x9e37_79b9_7f4a_7c15, Ordering::SeqCst);
+            let next = self.random.fetch_add(0x9e37_79b9_7f4a_7c15, Ordering::SeqCst);
             *byte = (next ^ next >> 29 ^ next >> 47) as u8;
         }
     }
@@ -650,8 +606,7 @@ impl SaleBackend for LocalBackend {
 
     fn catch_up(&self, shard: ShardId, _: Duration) -> BoxFuture<'_, Result<(), BackendError>> {
         let lagging = self.lagging.lock().expect("no panics under the lock");
-        let catalogue_lags =
-            shard == ShardId(0) && self.catalogue_is_disconnected.load(Ordering::SeqCst);
+        let catalogue_lags = shard == ShardId(0) && self.catalogue_is_disconnected.load(Ordering::SeqCst);
         let caught_up = if lagging.contains_key(&shard) || catalogue_lags {
             Err(BackendError::NoLeader { shard })
         } else {
@@ -689,10 +644,7 @@ impl Backend for LocalBackend {
             for archived in archived.iter().filter(|_| is_complete) {
                 let own = read_keys(&self.blobs, archived.contents.file).await;
                 let own = own.expect("the file is stored").into_iter();
-                hits.extend(
-                    own.filter(|key| keys.contains(key))
-                        .map(|key| (key, archived.event)),
-                );
+                hits.extend(own.filter(|key| keys.contains(key)).map(|key| (key, archived.event)));
             }
             hits.sort_unstable();
             Found { hits, is_complete }
@@ -738,12 +690,7 @@ impl Backend for LocalBackend {
         feed.map_or(1..1, |feed| feed.expired + 1..feed.lines.len() as u64 + 1)
     }
 
-    fn read_feed(
-        &self,
-        group: ShardId,
-        from: u64,
-        limit: usize,
-    ) -> BoxFuture<'_, Result<Vec<FeedLine>, FeedError>> {
+    fn read_feed(&self, group: ShardId, from: u64, limit: usize) -> BoxFuture<'_, Result<Vec<FeedLine>, FeedError>> {
         let first = self.feed_range(group).start;
         let lines = match self.lock().feeds.get(usize::from(group.0)) {
             None => Err(FeedError::Unavailable),
@@ -802,11 +749,7 @@ impl Backend for LocalBackend {
         async move {
             let at = self.now();
             let outcome = self.lock().apply_catalogue(at, None, &command);
-            Ok(Committed {
-                index: 1,
-                at,
-                outcome,
-            })
+            Ok(Committed { index: 1, at, outcome })
         }
         .boxed()
     }

@@ -47,10 +47,7 @@ impl LocalBackend {
                 Some(entry(id, RESTORE_ACTION)),
                 CatalogueCommand::SetOriginCluster { origin_cluster_id },
             ),
-            (
-                None,
-                CatalogueCommand::RecordRestore(Restore { mark, cuts_s }),
-            ),
+            (None, CatalogueCommand::RecordRestore(Restore { mark, cuts_s })),
         ] {
             let applied = state.apply_catalogue(backup.at, entry.as_ref(), &command);
             applied.expect("the cluster version has restores");

@@ -32,12 +32,7 @@ impl LocalBlobs {
 }
 
 impl BlobStore for LocalBlobs {
-    fn store(
-        &self,
-        kind: BlobKind,
-        bytes: Bytes,
-        _: Copies,
-    ) -> BoxFuture<'_, Result<BlobId, BlobError>> {
+    fn store(&self, kind: BlobKind, bytes: Bytes, _: Copies) -> BoxFuture<'_, Result<BlobId, BlobError>> {
         Box::pin(async move {
             if self.is_down.load(Ordering::SeqCst) {
                 let (stored, required) = (1, 2);
@@ -57,11 +52,7 @@ impl BlobStore for LocalBlobs {
         })
     }
 
-    fn read_range(
-        &self,
-        key: BlobKey,
-        range: Range<u64>,
-    ) -> BoxFuture<'_, Result<Bytes, BlobError>> {
+    fn read_range(&self, key: BlobKey, range: Range<u64>) -> BoxFuture<'_, Result<Bytes, BlobError>> {
         Box::pin(async move {
             let file = self.get(key)?;
             let end = file.len().min(range.end as usize);

@@ -26,9 +26,7 @@ impl TestServer {
     pub async fn charge_back(&self, order: &str, amount: u64) {
         let order = text::parse_order(order).expect("an id");
         let report = first_report(order, DisputeStatus::ChargedBack, amount);
-        let proposed = self
-            .backend
-            .propose(order.home(), report, Duration::from_secs(5));
+        let proposed = self.backend.propose(order.home(), report, Duration::from_secs(5));
         proposed.await.expect("a leader").outcome.expect("accepted");
     }
 
@@ -39,9 +37,7 @@ impl TestServer {
         if let Command::RecordDispute(report) = &mut report {
             report.earlier_reports = 1;
         }
-        let proposed = self
-            .backend
-            .propose(order.home(), report, Duration::from_secs(5));
+        let proposed = self.backend.propose(order.home(), report, Duration::from_secs(5));
         proposed.await.expect("a leader").outcome.expect("accepted");
     }
 }

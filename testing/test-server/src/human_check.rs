@@ -28,8 +28,7 @@ impl ScriptedHumanCheck {
 
     fn judge(&self, answer: &str, attempt: Attempt) -> bool {
         let mut accepted = self.accepted.lock().expect("no panics under the lock");
-        answer.starts_with("person")
-            && *accepted.entry(answer.to_owned()).or_insert(attempt) == attempt
+        answer.starts_with("person") && *accepted.entry(answer.to_owned()).or_insert(attempt) == attempt
     }
 }
 
@@ -38,11 +37,7 @@ impl HumanCheck for ScriptedHumanCheck {
         &self.widget
     }
 
-    fn verify<'a>(
-        &'a self,
-        answer: &'a str,
-        attempt: Attempt,
-    ) -> BoxFuture<'a, Result<bool, String>> {
+    fn verify<'a>(&'a self, answer: &'a str, attempt: Attempt) -> BoxFuture<'a, Result<bool, String>> {
         let verdict = match answer {
             "unreachable" => Err("no answer before the deadline".to_owned()),
             answer => Ok(self.judge(answer, attempt)),

@@ -72,11 +72,7 @@ impl Placement {
 pub(super) fn divert_claims(plan: &EventPlan, shard: ShardId, claims: &mut [(Claimant, ShardId)]) {
     for (claimant, wanted) in claims {
         if registrar(plan, *claimant) == shard {
-            let others: Vec<_> = plan
-                .shards()
-                .into_iter()
-                .filter(|it| it != wanted)
-                .collect();
+            let others: Vec<_> = plan.shards().into_iter().filter(|it| it != wanted).collect();
             let number = match claimant {
                 Claimant::Person(buyer) => buyer.0 as usize,
                 Claimant::Card(card) => card.0 as usize,

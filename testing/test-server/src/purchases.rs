@@ -33,12 +33,7 @@ impl TestServer {
     }
 
     /// Reserves and pays. Returns the order and the ids of its tickets.
-    pub async fn buy(
-        &self,
-        event: &str,
-        buyer: &str,
-        wanted: impl Serialize,
-    ) -> (String, Vec<String>) {
+    pub async fn buy(&self, event: &str, buyer: &str, wanted: impl Serialize) -> (String, Vec<String>) {
         let order = self.reserve(event, buyer, wanted).await;
         let tickets = self.pay(&order, buyer).await.tickets();
         (order, tickets)

@@ -14,32 +14,22 @@ use super::LocalBackend;
 pub struct Rebuilt(pub Arc<LocalBackend>);
 
 impl History for Rebuilt {
-    fn orders_of(
-        &self,
-        buyer: BuyerId,
-        _: PageRequest<OrderId>,
-    ) -> Result<Listing<OrderLine>, HistoryError> {
+    fn orders_of(&self, buyer: BuyerId, _: PageRequest<OrderId>) -> Result<Listing<OrderLine>, HistoryError> {
         let (ledgers, ..) = self.0.copy();
         let orders = ledgers.iter().flat_map(|ledger| ledger.orders());
-        let lines = orders
-            .filter(|order| order.buyer == buyer)
-            .map(|order| OrderLine {
-                order: order.id,
-                event: order.event,
-                at: listed_at(order),
-                closed: None,
-            });
+        let lines = orders.filter(|order| order.buyer == buyer).map(|order| OrderLine {
+            order: order.id,
+            event: order.event,
+            at: listed_at(order),
+            closed: None,
+        });
         Ok(Listing {
             lines: lines.collect(),
             complete: true,
         })
     }
 
-    fn tickets_of(
-        &self,
-        buyer: BuyerId,
-        _: PageRequest<TicketId>,
-    ) -> Result<Listing<Ticket>, HistoryError> {
+    fn tickets_of(&self, buyer: BuyerId, _: PageRequest<TicketId>) -> Result<Listing<Ticket>, HistoryError> {
         let (ledgers, ..) = self.0.copy();
         let tickets = ledgers.iter().flat_map(|ledger| ledger.tickets().sorted());
         let lines = tickets.filter(|ticket| ticket.buyer == buyer);

@@ -66,12 +66,7 @@ impl Answer {
     /// Asserts the status and returns the body.
     #[track_caller]
     pub fn expect(self, status: u16) -> Value {
-        assert_eq!(
-            self.status.as_u16(),
-            status,
-            "{}",
-            String::from_utf8_lossy(&self.bytes)
-        );
+        assert_eq!(self.status.as_u16(), status, "{}", String::from_utf8_lossy(&self.bytes));
         self.json()
     }
 
@@ -147,10 +142,7 @@ impl TestServer {
         Self::with_backend(LocalBackend::new(SHARDS), change).await
     }
 
-    pub async fn with_backend(
-        backend: Arc<LocalBackend>,
-        change: impl FnOnce(&mut ApiConfig),
-    ) -> Self {
+    pub async fn with_backend(backend: Arc<LocalBackend>, change: impl FnOnce(&mut ApiConfig)) -> Self {
         Self::with_accounts(backend, None, Vec::new(), change).await
     }
 
@@ -243,10 +235,7 @@ impl TestServer {
         let operators = api::admin_router(self.state.clone());
         let response = operators.oneshot(request.expect("a request")).await;
         let body = response.expect("the router does not fail").into_body();
-        let bytes = body
-            .collect()
-            .await
-            .expect("bodies in memory have no errors");
+        let bytes = body.collect().await.expect("bodies in memory have no errors");
         String::from_utf8_lossy(&bytes.to_bytes()).into_owned()
     }
 
@@ -263,12 +252,8 @@ impl TestServer {
     }
 
     pub async fn get(&self, path: &str, token: &str) -> Answer {
-        self.send(
-            request("GET", path, token)
-                .body(Body::empty())
-                .expect("a request"),
-        )
-        .await
+        self.send(request("GET", path, token).body(Body::empty()).expect("a request"))
+            .await
     }
 
     pub async fn delete(&self, path: &str, token: &str) -> Answer {
@@ -352,8 +337,7 @@ impl TestServer {
             action: Some("open".to_owned()),
             ..SaleRequest::default()
         };
-        self.call(calls::sale_change(event, &open).token(organizer), 200)
-            .await;
+        self.call(calls::sale_change(event, &open).token(organizer), 200).await;
     }
 
     /// From now on, people who join the waiting room wait.
@@ -363,17 +347,13 @@ impl TestServer {
             admit_per_minute: Some(0),
             ..SaleRequest::default()
         };
-        self.call(calls::sale_change(event, &stop).token(&organizer), 200)
-            .await;
+        self.call(calls::sale_change(event, &stop).token(&organizer), 200).await;
     }
 
     /// Joins the waiting room, waits until the position is admitted and returns the queue token.
     pub async fn admitted(&self, event: &str, token: &str) -> String {
         let event_id = event.to_owned();
-        let join = calls::queue_join().query(&JoinQuery {
-            event_id,
-            code: None,
-        });
+        let join = calls::queue_join().query(&JoinQuery { event_id, code: None });
         let queue_token = self.call(join.token(token), 200).await.queue_token;
         for _ in 0..400 {
             let status = calls::queue_status().token(&queue_token);
@@ -397,9 +377,7 @@ impl TestServer {
     pub fn run_archive(&self) {
         let mut worker = self.archive_worker.lock().expect("no panics");
         let context = self.context.clone();
-        worker.get_or_insert_with(|| {
-            tokio::spawn(back_office::archive::worker::run_archive(context))
-        });
+        worker.get_or_insert_with(|| tokio::spawn(back_office::archive::worker::run_archive(context)));
     }
 
     /// Closes the sale, archives the event, and waits until no shard has it. An event with a date has to be over.
@@ -416,10 +394,7 @@ impl TestServer {
         let path = format!("/api/v1/events/{event}/archive");
         let shards = self.state.router().expect("a cluster").shards();
         let shards: Vec<ShardId> = shards.collect();
-        let has_event = |shard: &ShardId| {
-            self.backend
-                .read_ledger(*shard, |it| it.event(id).is_some())
-        };
+        let has_event = |shard: &ShardId| self.backend.read_ledger(*shard, |it| it.event(id).is_some());
         let mut answer = Value::Null;
         // Payments and messages between shards may still be under way.
         for _ in 0..500 {
@@ -436,8 +411,7 @@ impl TestServer {
     /// Restores an archived event.
     pub async fn restore(&self, event: &str) {
         let operator = self.token("otto", "operator").await;
-        self.call(calls::event_restore(event).token(&operator), 200)
-            .await;
+        self.call(calls::event_restore(event).token(&operator), 200).await;
     }
 
     pub fn now_s(&self) -> u64 {

@@ -64,10 +64,7 @@ impl Account {
         };
         Self {
             id: "acct_standin".to_owned(),
-            keys: vec![
-                key(secret_key, Rights::All),
-                key(publishable_key, Rights::Publishable),
-            ],
+            keys: vec![key(secret_key, Rights::All), key(publishable_key, Rights::Publishable)],
             now_s: 1_800_000_000,
             methods: vec!["card".to_owned()],
             charges_enabled: true,
@@ -167,9 +164,7 @@ impl Account {
     pub(crate) fn balance(&mut self, _: &Request<'_>) -> Result<Value, Refusal> {
         let currency = &self.settlement_currency;
         let none = json!([{ "amount": 0, "currency": currency, "source_types": { "card": 0 } }]);
-        Ok(
-            json!({ "object": "balance", "available": none, "pending": none, "livemode": LIVE_MODE }),
-        )
+        Ok(json!({ "object": "balance", "available": none, "pending": none, "livemode": LIVE_MODE }))
     }
 
     pub(crate) fn list_domains(&mut self, request: &Request<'_>) -> Result<Value, Refusal> {

@@ -46,10 +46,6 @@ pub struct Answer {
 impl Answer {
     pub(crate) fn new(status: u16, body: Value) -> Self {
         let headers = Vec::new();
-        Self {
-            status,
-            headers,
-            body,
-        }
+        Self { status, headers, body }
     }
 }

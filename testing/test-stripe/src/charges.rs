@@ -94,9 +94,7 @@ impl Account {
             let charge = intent.charge.as_ref()?;
             match id {
                 id if id == charge.id => Some(self.charge_json(intent, charge)),
-                id if Some(id) == transaction_of(charge).as_deref() => {
-                    Some(self.transaction_json(intent, charge))
-                }
+                id if Some(id) == transaction_of(charge).as_deref() => Some(self.transaction_json(intent, charge)),
                 _ => None,
             }
         })

@@ -18,21 +18,12 @@ pub(crate) struct Confirmation {
 
 impl Account {
     /// The method with which a request confirms a new payment.
-    pub(crate) fn method_for(
-        &mut self,
-        intent: &Intent,
-        form: &Form,
-    ) -> Result<Confirmation, Refusal> {
+    pub(crate) fn method_for(&mut self, intent: &Intent, form: &Form) -> Result<Confirmation, Refusal> {
         let own_url = form.get("return_url").map(str::to_owned);
-        let (method, return_url, in_browser) = match (
-            form.get("payment_method"),
-            form.get("confirmation_token"),
-        ) {
+        let (method, return_url, in_browser) = match (form.get("payment_method"), form.get("confirmation_token")) {
             (Some(id), _) => {
                 let method = self.method(id, "payment_method")?;
-                let has_mandate = form
-                    .get("mandate_data[customer_acceptance][type]")
-                    .is_some();
+                let has_mandate = form.get("mandate_data[customer_acceptance][type]").is_some();
                 if method.kind == "sepa_debit" && !has_mandate {
                     let why = "This payment method needs a mandate: `mandate_data`.";
                     return Err(Refusal::invalid("payment_intent_mandate_invalid", why));
@@ -44,8 +35,7 @@ impl Account {
                 (token.method, own_url.or(token.return_url), true)
             }
             (None, None) => {
-                let why =
-                    "You cannot confirm this PaymentIntent because it's missing a payment method.";
+                let why = "You cannot confirm this PaymentIntent because it's missing a payment method.";
                 return Err(Refusal::invalid("parameter_missing", why).about("payment_method"));
             }
         };
@@ -58,12 +48,9 @@ impl Account {
             let refusal = Refusal::invalid("payment_intent_incompatible_payment_method", why);
             return Err(refusal.about("payment_method"));
         }
-        let mut types = intent
-            .types
-            .iter()
-            .filter_map(|name| MethodType::find(name));
-        let may_redirect = form.get("automatic_payment_methods[allow_redirects]") != Some("never")
-            && types.any(|kind| kind.redirects);
+        let mut types = intent.types.iter().filter_map(|name| MethodType::find(name));
+        let may_redirect =
+            form.get("automatic_payment_methods[allow_redirects]") != Some("never") && types.any(|kind| kind.redirects);
         if may_redirect && return_url.is_none() {
             let why = "Some of the payment methods of this PaymentIntent need a full page redirect, so a `return_url` must be specified.";
             return Err(Refusal::new(400, why).about("return_url"));
@@ -77,15 +64,9 @@ impl Account {
 
     /// Tries to take or reserve the money.
     pub(crate) fn attempt(&mut self, at: usize, by: Confirmation) -> Result<(), Refusal> {
-        let behaviour = self
-            .next_behaviours
-            .pop_front()
-            .unwrap_or(by.method.behaviour);
+        let behaviour = self.next_behaviours.pop_front().unwrap_or(by.method.behaviour);
         let intent = &mut self.intents[at];
-        intent.method = Some(PaymentMethod {
-            behaviour,
-            ..by.method
-        });
+        intent.method = Some(PaymentMethod { behaviour, ..by.method });
         match behaviour {
             Behaviour::AsksBuyer => {
                 intent.status = "requires_action";
@@ -160,12 +141,7 @@ impl Account {
         self.report_intent("payment_intent.succeeded", at);
     }
 
-    fn decline(
-        &mut self,
-        at: usize,
-        code: &'static str,
-        decline_code: Option<&'static str>,
-    ) -> Refusal {
+    fn decline(&mut self, at: usize, code: &'static str, decline_code: Option<&'static str>) -> Refusal {
         self.add_charge(at, "failed");
         let refusal = Refusal {
             kind: "card_error",

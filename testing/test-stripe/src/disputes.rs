@@ -25,10 +25,7 @@ impl Account {
         let at = self.position(payment).map_err(|refusal| refusal.message)?;
         let id = self.new_id("du");
         let intent = &mut self.intents[at];
-        let charge = intent
-            .charge
-            .as_mut()
-            .filter(|charge| charge.amount_captured > 0);
+        let charge = intent.charge.as_mut().filter(|charge| charge.amount_captured > 0);
         let charge = charge.ok_or("the payment was not captured")?;
         charge.is_disputed = true;
         let dispute = json!({
@@ -48,10 +45,7 @@ impl Account {
     /// # Errors
     /// The payment has no dispute.
     pub fn win_dispute(&mut self, payment: &str) -> Result<(), String> {
-        let dispute = self
-            .disputes
-            .iter_mut()
-            .rfind(|it| it["payment_intent"] == payment);
+        let dispute = self.disputes.iter_mut().rfind(|it| it["payment_intent"] == payment);
         let dispute = dispute.ok_or("the payment has no dispute")?;
         dispute["status"] = json!("won");
         let reinstated = transaction(

@@ -40,10 +40,7 @@ pub(crate) struct Request<'a> {
 }
 
 /// Parameters that earlier versions knew, and the error that has replaced them.
-pub const REMOVED: [(&str, &str); 1] = [(
-    "payment_method_types",
-    "payment_method_types_no_longer_supported",
-)];
+pub const REMOVED: [(&str, &str); 1] = [("payment_method_types", "payment_method_types_no_longer_supported")];
 
 const EXPAND: Parameter = ("expand", Kind::List);
 const PAGE: [Parameter; 3] = [
@@ -77,14 +74,8 @@ pub const ENDPOINTS: [Endpoint; 22] = [
             ("excluded_payment_method_types", Kind::List),
             EXPAND,
             ("mandate_data[customer_acceptance][type]", Kind::Text),
-            (
-                "mandate_data[customer_acceptance][online][ip_address]",
-                Kind::Text,
-            ),
-            (
-                "mandate_data[customer_acceptance][online][user_agent]",
-                Kind::Text,
-            ),
+            ("mandate_data[customer_acceptance][online][ip_address]", Kind::Text),
+            ("mandate_data[customer_acceptance][online][user_agent]", Kind::Text),
             ("metadata", Kind::Map),
             ("payment_method", Kind::Text),
             ("payment_method_options[card][capture_method]", Kind::Text),
@@ -245,13 +236,7 @@ pub const ENDPOINTS: [Endpoint; 22] = [
         path: "/v1/disputes",
         right: "dispute_read",
         required: &[],
-        parameters: &[
-            EXPAND,
-            ("payment_intent", Kind::Text),
-            PAGE[0],
-            PAGE[1],
-            PAGE[2],
-        ],
+        parameters: &[EXPAND, ("payment_intent", Kind::Text), PAGE[0], PAGE[1], PAGE[2]],
         carry_out: Account::list_disputes,
     },
     Endpoint {
@@ -259,13 +244,7 @@ pub const ENDPOINTS: [Endpoint; 22] = [
         path: "/v1/payment_method_domains",
         right: "payment_method_domain_read",
         required: &[],
-        parameters: &[
-            ("domain_name", Kind::Text),
-            EXPAND,
-            PAGE[0],
-            PAGE[1],
-            PAGE[2],
-        ],
+        parameters: &[("domain_name", Kind::Text), EXPAND, PAGE[0], PAGE[1], PAGE[2]],
         carry_out: Account::list_domains,
     },
 ];

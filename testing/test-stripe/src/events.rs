@@ -22,10 +22,7 @@ pub fn signature(secret: &str, at_s: u64, body: &str) -> String {
     let mac = Hmac::<Sha256>::new_from_slice(secret.as_bytes());
     let mac = mac.expect("HMAC accepts keys of every length");
     let tag = mac.chain_update(format!("{at_s}.{body}")).finalize();
-    let tag = tag
-        .into_bytes()
-        .into_iter()
-        .map(|byte| format!("{byte:02x}"));
+    let tag = tag.into_bytes().into_iter().map(|byte| format!("{byte:02x}"));
     let tag: String = tag.collect();
     format!("t={at_s},v1={tag},v0={}", "0".repeat(64))
 }

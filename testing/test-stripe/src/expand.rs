@@ -14,23 +14,14 @@ impl Account {
         for path in form.list("expand").unwrap_or_default() {
             let parts: Vec<&str> = path.split('.').collect();
             if parts.len() > DEPTH_MAX {
-                return Err(refused(
-                    path,
-                    "Expansions have a maximum depth of four levels.",
-                ));
+                return Err(refused(path, "Expansions have a maximum depth of four levels."));
             }
             self.expand_path(key, object, &parts, path)?;
         }
         Ok(())
     }
 
-    fn expand_path(
-        &self,
-        key: &Key,
-        object: &mut Value,
-        parts: &[&str],
-        path: &str,
-    ) -> Result<(), Refusal> {
+    fn expand_path(&self, key: &Key, object: &mut Value, parts: &[&str], path: &str) -> Result<(), Refusal> {
         let [name, rest @ ..] = parts else {
             return Ok(());
         };

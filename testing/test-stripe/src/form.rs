@@ -138,8 +138,7 @@ mod tests {
 
     #[test]
     fn brackets_make_objects_and_lists() {
-        let text =
-            "amount=500&confirm=true&metadata[a]=x%20y&expand[]=a&expand[]=b&one[two][three]=4";
+        let text = "amount=500&confirm=true&metadata[a]=x%20y&expand[]=a&expand[]=b&one[two][three]=4";
         let form = Form::parse(text).expect("it is well formed");
         let expected = json!({ "amount": 500, "confirm": true, "metadata": { "a": "x y" }, "expand": ["a", "b"],
                                "one": { "two": { "three": 4 } } });

@@ -26,10 +26,7 @@ impl Account {
             return carry_out(self).map(|object| Answer::new(200, object));
         }
         if key.len() > 255 {
-            return Err(Refusal::new(
-                400,
-                "Idempotency keys have at most 255 characters.",
-            ));
+            return Err(Refusal::new(400, "Idempotency keys have at most 255 characters."));
         }
         let parameters = Form::of_call(&call.body)?.sorted();
         if let Some(stored) = self.stored.get(key) {

@@ -92,16 +92,8 @@ impl Account {
     }
 
     /// The types that the dashboard, the currency, the way of capturing and the request leave.
-    fn types_for(
-        &self,
-        form: &Form,
-        currency: &str,
-        capture_method: &str,
-    ) -> Result<Vec<&'static str>, Refusal> {
-        let (allowed, excluded) = (
-            "allowed_payment_method_types",
-            "excluded_payment_method_types",
-        );
+    fn types_for(&self, form: &Form, currency: &str, capture_method: &str) -> Result<Vec<&'static str>, Refusal> {
+        let (allowed, excluded) = ("allowed_payment_method_types", "excluded_payment_method_types");
         let automatic = "automatic_payment_methods[enabled]";
         let selectors = [
             (allowed, form.list(allowed).is_some()),
@@ -118,9 +110,7 @@ impl Account {
         let lists = [form.list(allowed), form.list(excluded)];
         let mut listed = lists.iter().flatten().flatten();
         if let Some(unknown) = listed.find(|name| MethodType::find(name).is_none()) {
-            let why = format!(
-                "The payment method type {unknown} is invalid, or unknown to the stand-in."
-            );
+            let why = format!("The payment method type {unknown} is invalid, or unknown to the stand-in.");
             return Err(Refusal::new(400, why).about(allowed));
         }
         let [allowed, excluded] = lists;
@@ -144,9 +134,7 @@ impl Account {
         let form = request.form;
         let is_confirmed = form.get("confirm") == Some("true");
         let only_confirmed = ["return_url", "mandate_data[customer_acceptance][type]"];
-        let only_confirmed = only_confirmed
-            .into_iter()
-            .find(|name| form.get(name).is_some());
+        let only_confirmed = only_confirmed.into_iter().find(|name| form.get(name).is_some());
         if let Some(name) = only_confirmed.filter(|_| !is_confirmed) {
             let why = format!("The parameter `{name}` can only be used with `confirm=true`.");
             return Err(Refusal::new(400, why).about(name));
@@ -205,8 +193,7 @@ impl Account {
 
     pub(crate) fn list_intents(&mut self, request: &Request<'_>) -> Result<Value, Refusal> {
         let intents = self.intents.iter().rev();
-        let objects =
-            intents.map(|intent| (intent.id.as_str(), intent.created, self.intent_json(intent)));
+        let objects = intents.map(|intent| (intent.id.as_str(), intent.created, self.intent_json(intent)));
         page("payment_intents", objects.collect(), request.form)
     }
 
@@ -235,25 +222,15 @@ impl Account {
 
     pub(crate) fn cancel_intent(&mut self, request: &Request<'_>) -> Result<Value, Refusal> {
         let form = request.form;
-        let reasons = [
-            "duplicate",
-            "fraudulent",
-            "requested_by_customer",
-            "abandoned",
-        ];
+        let reasons = ["duplicate", "fraudulent", "requested_by_customer", "abandoned"];
         let reason = match form.get("cancellation_reason") {
             Some(_) => Some(choice(form, "cancellation_reason", &reasons, "")?),
             None => None,
         };
         let at = self.position(request.id)?;
         let intent = &self.intents[at];
-        let is_delayed = intent
-            .method
-            .as_ref()
-            .is_some_and(|it| it.kind == "sepa_debit");
-        if matches!(intent.status, "succeeded" | "canceled")
-            || (intent.status == "processing" && !is_delayed)
-        {
+        let is_delayed = intent.method.as_ref().is_some_and(|it| it.kind == "sepa_debit");
+        if matches!(intent.status, "succeeded" | "canceled") || (intent.status == "processing" && !is_delayed) {
             let object = self.intent_json(intent);
             return Err(unexpected_state(intent, object, "canceled"));
         }
@@ -285,10 +262,7 @@ impl Account {
     }
 
     pub(crate) fn intent_json(&self, intent: &Intent) -> Value {
-        let captured = intent
-            .charge
-            .as_ref()
-            .map_or(0, |charge| charge.amount_captured);
+        let captured = intent.charge.as_ref().map_or(0, |charge| charge.amount_captured);
         let is_reserved = intent.status == "requires_capture";
         json!({
             "id": intent.id, "object": "payment_intent", "allowed_payment_method_types": intent.allowed,
@@ -309,20 +283,12 @@ impl Account {
 }
 
 /// A part of a list of objects (id, time, JSON), the newest first.
-pub(crate) fn page(
-    name: &str,
-    objects: Vec<(&str, u64, Value)>,
-    form: &Form,
-) -> Result<Value, Refusal> {
+pub(crate) fn page(name: &str, objects: Vec<(&str, u64, Value)>, form: &Form) -> Result<Value, Refusal> {
     let number = |name: &str| form.get(name).and_then(|number| number.parse::<u64>().ok());
     let limit = number("limit").unwrap_or(10);
     if !(1..=100).contains(&limit) {
         let why = "This value must be between 1 and 100.";
-        return Err(Refusal::parameter(
-            "parameter_invalid_integer",
-            "limit",
-            why,
-        ));
+        return Err(Refusal::parameter("parameter_invalid_integer", "limit", why));
     }
     let mut from = 0;
     if let Some(after) = form.get("starting_after") {

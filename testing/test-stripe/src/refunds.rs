@@ -33,10 +33,7 @@ impl Account {
             (None, Some(charge)) => {
                 let found = self.object(charge);
                 let found = found.ok_or_else(|| Refusal::missing("charge", "charge", charge))?;
-                found["payment_intent"]
-                    .as_str()
-                    .unwrap_or_default()
-                    .to_owned()
+                found["payment_intent"].as_str().unwrap_or_default().to_owned()
             }
             _ => {
                 let why = "One of the following params should be provided for this request: payment_intent or charge.";
@@ -47,21 +44,12 @@ impl Account {
         self.refund(&payment, amount, form.map("metadata"))
     }
 
-    fn refund(
-        &mut self,
-        payment: &str,
-        amount: Option<u64>,
-        metadata: Map<String, Value>,
-    ) -> Result<Value, Refusal> {
+    fn refund(&mut self, payment: &str, amount: Option<u64>, metadata: Map<String, Value>) -> Result<Value, Refusal> {
         let at = self
             .position(payment)
             .map_err(|refusal| refusal.about("payment_intent"))?;
         let intent = &self.intents[at];
-        let Some(charge) = intent
-            .charge
-            .as_ref()
-            .filter(|charge| charge.amount_captured > 0)
-        else {
+        let Some(charge) = intent.charge.as_ref().filter(|charge| charge.amount_captured > 0) else {
             let object = self.intent_json(intent);
             return Err(unexpected_state(intent, object, "refunded"));
         };
@@ -112,11 +100,7 @@ impl Account {
     ///
     /// # Errors
     /// Stripe refuses it.
-    pub fn refund_in_dashboard(
-        &mut self,
-        payment: &str,
-        amount: Option<u64>,
-    ) -> Result<(), String> {
+    pub fn refund_in_dashboard(&mut self, payment: &str, amount: Option<u64>) -> Result<(), String> {
         let refunded = self.refund(payment, amount, Map::new());
         refunded.map(drop).map_err(|refusal| refusal.message)
     }
@@ -161,34 +145,19 @@ impl Account {
         let mut refunds = self.refunds.iter();
         let found = refunds.find(|refund| refund.id == request.id);
         let found = found.ok_or_else(|| Refusal::missing("refund", "refund", request.id))?;
-        Ok(refund_json(
-            found,
-            &self.intent(&found.payment_intent)?.currency,
-        ))
+        Ok(refund_json(found, &self.intent(&found.payment_intent)?.currency))
     }
 
     pub(crate) fn list_refunds(&mut self, request: &Request<'_>) -> Result<Value, Refusal> {
-        let (payment, charge) = (
-            request.form.get("payment_intent"),
-            request.form.get("charge"),
-        );
+        let (payment, charge) = (request.form.get("payment_intent"), request.form.get("charge"));
         let refunds = self.refunds.iter().rev().filter(|refund| {
-            payment.is_none_or(|id| refund.payment_intent == id)
-                && charge.is_none_or(|id| refund.charge == id)
+            payment.is_none_or(|id| refund.payment_intent == id) && charge.is_none_or(|id| refund.charge == id)
         });
         let refunds = refunds.map(|refund| {
             let currency = &self.intent(&refund.payment_intent)?.currency;
-            Ok((
-                refund.id.as_str(),
-                refund.created,
-                refund_json(refund, currency),
-            ))
+            Ok((refund.id.as_str(), refund.created, refund_json(refund, currency)))
         });
-        page(
-            "refunds",
-            refunds.collect::<Result<_, Refusal>>()?,
-            request.form,
-        )
+        page("refunds", refunds.collect::<Result<_, Refusal>>()?, request.form)
     }
 }
 

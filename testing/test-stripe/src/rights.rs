@@ -30,13 +30,9 @@ fn redacted(key: &str) -> String {
 impl Account {
     pub(crate) fn key_of(&self, call: &Call) -> Result<Key, Refusal> {
         let text = call.header("authorization").strip_prefix("Bearer ");
-        let text = text.ok_or_else(|| {
-            Refusal::new(401, "You did not provide an API key: Authorization: Bearer")
-        })?;
+        let text = text.ok_or_else(|| Refusal::new(401, "You did not provide an API key: Authorization: Bearer"))?;
         let known = self.keys.iter().find(|key| key.text == text);
-        let known = known.ok_or_else(|| {
-            Refusal::new(401, format!("Invalid API Key provided: {}", redacted(text)))
-        })?;
+        let known = known.ok_or_else(|| Refusal::new(401, format!("Invalid API Key provided: {}", redacted(text))))?;
         if known.is_expired {
             let why = format!("Expired API Key provided: {}", redacted(text));
             return Err(Refusal::new(401, why).with_code("api_key_expired"));

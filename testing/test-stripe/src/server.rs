@@ -93,20 +93,14 @@ impl Server {
     }
 }
 
-async fn listen(
-    listener: TcpListener,
-    account: Arc<Mutex<Account>>,
-    now_s: impl Fn() -> u64 + Clone + Send + 'static,
-) {
+async fn listen(listener: TcpListener, account: Arc<Mutex<Account>>, now_s: impl Fn() -> u64 + Clone + Send + 'static) {
     while let Ok((stream, _)) = listener.accept().await {
         let (account, now_s) = (account.clone(), now_s.clone());
         let service = service_fn(move |request| answer(account.clone(), now_s(), request));
         let serving = hyper::server::conn::http1::Builder::new();
         tokio::spawn(async move {
             // The client may close the connection at any time.
-            let _ = serving
-                .serve_connection(TokioIo::new(stream), service)
-                .await;
+            let _ = serving.serve_connection(TokioIo::new(stream), service).await;
         });
     }
 }
@@ -188,9 +182,7 @@ async fn send(event: &Event, endpoint: &WebhookEndpoint, body: &str, now_s: impl
     let target = endpoint.url.strip_prefix("http://");
     let target = target.and_then(|rest| rest.split_at_checked(rest.find('/')?));
     let target = target.and_then(|(address, path)| Some((address.parse().ok()?, path)));
-    let Some((address, path)) =
-        target.filter(|(address, _): &(SocketAddr, &str)| address.ip().is_loopback())
-    else {
+    let Some((address, path)) = target.filter(|(address, _): &(SocketAddr, &str)| address.ip().is_loopback()) else {
         return;
     };
     for _ in 0..ATTEMPTS {
@@ -204,8 +196,5 @@ async fn send(event: &Event, endpoint: &WebhookEndpoint, body: &str, now_s: impl
         }
         tokio::time::sleep(INTERVAL).await;
     }
-    eprintln!(
-        "{} {} was not accepted by {}",
-        event.kind, event.id, endpoint.url
-    );
+    eprintln!("{} {} was not accepted by {}", event.kind, event.id, endpoint.url);
 }

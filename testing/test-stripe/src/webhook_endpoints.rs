@@ -46,11 +46,7 @@ impl WebhookEndpoint {
 
     /// Without the secret, which only the answer to its creation contains.
     fn describe(&self, created_s: u64) -> Value {
-        let status = if self.is_enabled {
-            "enabled"
-        } else {
-            "disabled"
-        };
+        let status = if self.is_enabled { "enabled" } else { "disabled" };
         json!({
             "id": self.id, "object": "webhook_endpoint", "api_version": self.api_version, "application": null,
             "created": created_s, "description": self.description, "livemode": LIVE_MODE, "metadata": self.metadata,

@@ -48,11 +48,7 @@ fn what_the_pinned_version_refuses_is_refused_with_its_code() {
             "payment_method_types_no_longer_supported",
             "payment_method_types",
         ),
-        (
-            "&payment_method_type=card",
-            "parameter_unknown",
-            "payment_method_type",
-        ),
+        ("&payment_method_type=card", "parameter_unknown", "payment_method_type"),
         ("&metadata=7", "parameter_unknown", "metadata"),
         ("&confirm=yes", "parameter_invalid_empty", "confirm"),
         ("&capture_method=later", "", "capture_method"),
@@ -72,11 +68,7 @@ fn what_the_pinned_version_refuses_is_refused_with_its_code() {
     ];
     for (more, code, param) in cases {
         let expected = (400, code.to_owned(), param.to_owned());
-        assert_eq!(
-            refused(&mut account, &format!("{begin}{more}")),
-            expected,
-            "{more}"
-        );
+        assert_eq!(refused(&mut account, &format!("{begin}{more}")), expected, "{more}");
     }
     for (form, code) in [
         ("currency=eur", "parameter_missing"),
@@ -92,15 +84,9 @@ fn what_the_pinned_version_refuses_is_refused_with_its_code() {
         refused(&mut account, "GET /v1/payment_intents/pi_9").1,
         "resource_missing"
     );
-    assert_eq!(
-        refused(&mut account, "GET /v1/payment_intents?limit=101").2,
-        "limit"
-    );
+    assert_eq!(refused(&mut account, "GET /v1/payment_intents?limit=101").2, "limit");
     assert_eq!(refused(&mut account, "GET /v1/nothing").0, 404);
-    assert!(
-        account.intents().len() <= 1,
-        "refused payments do not exist"
-    );
+    assert!(account.intents().len() <= 1, "refused payments do not exist");
 }
 
 #[test]
@@ -113,18 +99,10 @@ fn a_confirmed_payment_is_reserved_taken_and_returned_in_parts() {
     assert_eq!(payment["latest_charge"], Value::Null);
     let id = payment["id"].as_str().expect("an id").to_owned();
     let capture = format!("POST /v1/payment_intents/{id}/capture");
-    assert_eq!(
-        refused(&mut account, &capture).1,
-        "payment_intent_unexpected_state"
-    );
+    assert_eq!(refused(&mut account, &capture).1, "payment_intent_unexpected_state");
     assert_eq!(refused(&mut account, &pay).1, "token_already_used");
-    let secret = payment["client_secret"]
-        .as_str()
-        .expect("a secret")
-        .to_owned();
-    account
-        .answer_bank(&secret, true)
-        .expect("it waits for the buyer");
+    let secret = payment["client_secret"].as_str().expect("a secret").to_owned();
+    account.answer_bank(&secret, true).expect("it waits for the buyer");
 
     let retrieve = format!("GET /v1/payment_intents/{id}");
     let payment = ok(&mut account, &retrieve);
@@ -139,16 +117,11 @@ fn a_confirmed_payment_is_reserved_taken_and_returned_in_parts() {
         &mut account,
         &format!("POST /v1/refunds payment_intent={id}&amount=500"),
     );
-    account
-        .refund_in_dashboard(&id, None)
-        .expect("1500 are left");
+    account.refund_in_dashboard(&id, None).expect("1500 are left");
     let again = format!("POST /v1/refunds payment_intent={id}");
     assert_eq!(refused(&mut account, &again).1, "charge_already_refunded");
     let cancel = format!("POST /v1/payment_intents/{id}/cancel");
-    assert_eq!(
-        refused(&mut account, &cancel).1,
-        "payment_intent_unexpected_state"
-    );
+    assert_eq!(refused(&mut account, &cancel).1, "payment_intent_unexpected_state");
 
     let events = account.events().iter();
     let events: Vec<_> = events
@@ -161,10 +134,7 @@ fn a_confirmed_payment_is_reserved_taken_and_returned_in_parts() {
             ("payment_intent.created", text("requires_payment_method")),
             ("payment_intent.requires_action", text("requires_action")),
             ("charge.succeeded", text("succeeded")),
-            (
-                "payment_intent.amount_capturable_updated",
-                text("requires_capture")
-            ),
+            ("payment_intent.amount_capturable_updated", text("requires_capture")),
             ("charge.captured", text("succeeded")),
             ("payment_intent.succeeded", text("succeeded")),
             ("refund.created", text("succeeded")),
@@ -173,10 +143,7 @@ fn a_confirmed_payment_is_reserved_taken_and_returned_in_parts() {
             ("charge.refunded", text("succeeded")),
         ]
     );
-    let refunds = account
-        .events()
-        .iter()
-        .filter(|event| event.kind == "charge.refunded");
+    let refunds = account.events().iter().filter(|event| event.kind == "charge.refunded");
     let refunds: Vec<_> = refunds
         .map(|event| {
             (
@@ -189,10 +156,7 @@ fn a_confirmed_payment_is_reserved_taken_and_returned_in_parts() {
     let (amount, part, all) = (json!(2000), json!(500), json!(2000));
     assert_eq!(
         refunds,
-        [
-            (&amount, &part, &json!(false)),
-            (&amount, &all, &json!(true))
-        ]
+        [(&amount, &part, &json!(false)), (&amount, &all, &json!(true))]
     );
 }
 
@@ -213,25 +177,13 @@ fn banks_decline_and_refunds_fail_later() {
 
     let paid = ok(&mut account, &format!("{PAY}pm_card_refundFail"));
     let id = paid["id"].as_str().expect("an id").to_owned();
-    ok(
-        &mut account,
-        &format!("POST /v1/payment_intents/{id}/capture"),
-    );
-    let refund = ok(
-        &mut account,
-        &format!("POST /v1/refunds payment_intent={id}"),
-    );
+    ok(&mut account, &format!("POST /v1/payment_intents/{id}/capture"));
+    let refund = ok(&mut account, &format!("POST /v1/refunds payment_intent={id}"));
     assert_eq!(refund["status"], "succeeded");
     account.settle_refunds();
-    let refunds = ok(
-        &mut account,
-        &format!("GET /v1/refunds?payment_intent={id}"),
-    );
+    let refunds = ok(&mut account, &format!("GET /v1/refunds?payment_intent={id}"));
     assert_eq!(refunds["data"][0]["status"], "failed");
-    assert_eq!(
-        account.events().last().map(|event| event.kind),
-        Some("refund.updated")
-    );
+    assert_eq!(account.events().last().map(|event| event.kind), Some("refund.updated"));
 
     account.next_behaviours.push_back(Behaviour::DecidedLater);
     let later = ok(&mut account, &format!("{PAY}pm_card_visa"));
@@ -244,29 +196,18 @@ fn banks_decline_and_refunds_fail_later() {
 #[test]
 fn a_key_is_carried_out_once_and_only_with_the_same_parameters() {
     let mut account = account();
-    let headers = format!(
-        "Authorization: Bearer sk_test_1\r\nStripe-Version: {VERSION}\r\nIdempotency-Key: k\r\n"
-    );
+    let headers = format!("Authorization: Bearer sk_test_1\r\nStripe-Version: {VERSION}\r\nIdempotency-Key: k\r\n");
     let mut pay = |line: &str| call_with(&mut account, &headers, line);
     // This is refused before the payment begins, so the key stays free.
     assert_eq!(pay("POST /v1/payment_intents amount=x&currency=eur").0, 400);
     let (status, first) = pay(&format!("{PAY}pm_card_chargeCustomerFail"));
     assert_eq!(status, 402);
-    assert_eq!(
-        pay(&format!("{PAY}pm_card_chargeCustomerFail")),
-        (402, first)
-    );
+    assert_eq!(pay(&format!("{PAY}pm_card_chargeCustomerFail")), (402, first));
     let (status, other) = pay(&format!("{PAY}pm_card_visa"));
-    assert_eq!(
-        (status, &other["error"]["type"]),
-        (400, &json!("idempotency_error"))
-    );
+    assert_eq!((status, &other["error"]["type"]), (400, &json!("idempotency_error")));
     assert_eq!(account.intents().len(), 1);
     account.forget_keys();
-    assert_eq!(
-        call_with(&mut account, &headers, &format!("{PAY}pm_card_visa")).0,
-        200
-    );
+    assert_eq!(call_with(&mut account, &headers, &format!("{PAY}pm_card_visa")).0, 200);
 }
 
 #[test]
@@ -276,13 +217,7 @@ fn keys_have_rights_and_calls_have_a_version_and_limits() {
     let mut status = |key: &str, version: &str, line: &str| {
         let headers = format!("Authorization: Bearer {key}\r\nStripe-Version: {version}\r\n");
         let (status, body) = call_with(&mut account, &headers, line);
-        (
-            status,
-            body["error"]["message"]
-                .as_str()
-                .unwrap_or_default()
-                .to_owned(),
-        )
+        (status, body["error"]["message"].as_str().unwrap_or_default().to_owned())
     };
     let list = "GET /v1/payment_intents";
     assert_eq!(status("rk_test_1", VERSION, list).0, 200);

@@ -42,12 +42,10 @@ pub fn sentences(language: Language, rules: &AfterSaleRules, zone: &str) -> Vec<
 pub fn sale_instead(language: Language, rules: &AfterSaleRules) -> String {
     let t = RuleTexts::of(language);
     match (rules.returns, rules.resale) {
-        (Some(returns), Some(resale)) if resale.kept < returns.kept || returns.as_credit => {
-            match resale.kept {
-                0 => t.instead_all.to_owned(),
-                kept => fill(t.instead_part, &[&percent(language, (WHOLE - kept).into())]),
-            }
-        }
+        (Some(returns), Some(resale)) if resale.kept < returns.kept || returns.as_credit => match resale.kept {
+            0 => t.instead_all.to_owned(),
+            kept => fill(t.instead_part, &[&percent(language, (WHOLE - kept).into())]),
+        },
         _ => String::new(),
     }
 }
@@ -81,12 +79,7 @@ fn can_resell(shop: &Shop, event: &EventView, section: &SectionView) -> bool {
 }
 
 /// The rules that the organizer has set and the shop enforces, for the tickets of an `order` or else for all.
-fn enforced_rules(
-    shop: &Shop,
-    event: &EventView,
-    order: Option<&OrderView>,
-    language: Language,
-) -> Vec<String> {
+fn enforced_rules(shop: &Shop, event: &EventView, order: Option<&OrderView>, language: Language) -> Vec<String> {
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
     let t = RuleTexts::of(language);
     let (resold, excluded): (Vec<_>, Vec<_>) = admissions(event, order)
@@ -137,12 +130,7 @@ pub fn protection_terms(event: &EventView, language: Language) -> Option<&'stati
 }
 
 /// The [`protection_terms`] for an order. The after-sale rules follow if one of its tickets can be neither transferred nor resold.
-pub fn checkout_terms(
-    shop: &Shop,
-    event: &EventView,
-    order: &OrderView,
-    language: Language,
-) -> Option<String> {
+pub fn checkout_terms(shop: &Shop, event: &EventView, order: &OrderView, language: Language) -> Option<String> {
     let mut said = vec![protection_terms(event, language)?.to_owned()];
     let sections = admissions(event, Some(order));
     if !sections.iter().all(|it| can_resell(shop, event, it)) {
@@ -152,12 +140,7 @@ pub fn checkout_terms(
 }
 
 /// The event's after-sale rules for an order, including the defaults.
-fn order_rules(
-    shop: &Shop,
-    event: &EventView,
-    order: &OrderView,
-    language: Language,
-) -> Vec<String> {
+fn order_rules(shop: &Shop, event: &EventView, order: &OrderView, language: Language) -> Vec<String> {
     let (t, rules) = (RuleTexts::of(language), event.about.after_sale.as_ref());
     let mut said = enforced_rules(shop, event, Some(order), language);
     if rules.is_none() {
@@ -170,12 +153,7 @@ fn order_rules(
 }
 
 /// The after-sale rules for an order, followed by the organizer's own refund policy.
-pub fn checkout_policy(
-    shop: &Shop,
-    event: &EventView,
-    order: &OrderView,
-    language: Language,
-) -> String {
+pub fn checkout_policy(shop: &Shop, event: &EventView, order: &OrderView, language: Language) -> String {
     let mut said = order_rules(shop, event, order, language);
     said.extend(event.about.refund_rules.clone());
     said.join(" ")

@@ -196,14 +196,12 @@ pub async fn colour(Path(name): Path<String>) -> Response {
 
 /// The compressed text files, in the order of [`FILES`]. Fonts are compressed already.
 static COMPRESSED: LazyLock<Vec<Option<Bytes>>> = LazyLock::new(|| {
-    let compressed = FILES
-        .iter()
-        .map(|(_, content_type, bytes)| match *content_type {
-            WOFF2 => None,
-            CSS => Some(gzip_best(&in_one_line(&without_comments(bytes)))),
-            JS => Some(gzip_best(&without_comments(bytes))),
-            _ => Some(gzip_best(bytes)),
-        });
+    let compressed = FILES.iter().map(|(_, content_type, bytes)| match *content_type {
+        WOFF2 => None,
+        CSS => Some(gzip_best(&in_one_line(&without_comments(bytes)))),
+        JS => Some(gzip_best(&without_comments(bytes))),
+        _ => Some(gzip_best(bytes)),
+    });
     compressed.collect()
 });
 

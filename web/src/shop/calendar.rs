@@ -76,12 +76,7 @@ pub fn anchor(day: Date) -> String {
 }
 
 /// The first months with events. Days after `last` are left out, because their events are not known.
-pub fn months(
-    language: Language,
-    today: Date,
-    days: &BTreeMap<Date, Sign>,
-    last: Option<Date>,
-) -> Vec<Month> {
+pub fn months(language: Language, today: Date, days: &BTreeMap<Date, Sign>, last: Option<Date>) -> Vec<Month> {
     let mut firsts: Vec<Date> = days.keys().map(|day| day.first_of_month()).collect();
     firsts.dedup();
     firsts.truncate(MONTHS_MAX);
@@ -107,8 +102,7 @@ pub fn months(
         let end = last.map_or(end, |last| last.min(end));
         let mut near = 0;
         while monday <= end {
-            let dates: [Date; 7] =
-                std::array::from_fn(|offset| monday.saturating_add((offset as i32).days()));
+            let dates: [Date; 7] = std::array::from_fn(|offset| monday.saturating_add((offset as i32).days()));
             let days = dates.map(|date| (first..=end).contains(&date).then(|| day(date)));
             let has_event = |day: &Option<Day>| day.as_ref().is_some_and(|day| day.event.is_some());
             if near > 0 || days.iter().any(has_event) {

@@ -55,8 +55,7 @@ impl Category<'_> {
 
     /// Its name, or those of its sections.
     pub fn label(&self) -> String {
-        self.name
-            .map_or_else(|| self.section_names().join(", "), str::to_owned)
+        self.name.map_or_else(|| self.section_names().join(", "), str::to_owned)
     }
 }
 
@@ -65,9 +64,7 @@ pub fn categories(event: &EventView) -> Vec<Category<'_>> {
     let mut all = Vec::new();
     for (zone, sections) in zones(event) {
         let is_shared = sections.len() > 1;
-        let (seated, standing): (Vec<_>, Vec<_>) = sections
-            .into_iter()
-            .partition(|it| it.seats_per_row.is_some());
+        let (seated, standing): (Vec<_>, Vec<_>) = sections.into_iter().partition(|it| it.seats_per_row.is_some());
         let areas = standing.into_iter().map(|area| vec![area]);
         let parts = std::iter::once(seated).chain(areas);
         for (at, sections) in parts.filter(|it| !it.is_empty()).enumerate() {

@@ -28,10 +28,9 @@ pub async fn compress(request: Request, next: Next) -> Response {
         let value: Option<&HeaderValue> = headers.get(name);
         value.is_some_and(|value| value.as_bytes().starts_with(start.as_bytes()))
     };
-    let is_text = starts_with(header::CONTENT_TYPE, "text/")
-        || starts_with(header::CONTENT_TYPE, "image/svg");
-    let has_secrets = starts_with(header::CACHE_CONTROL, "no-store")
-        && response.extensions().get::<WithoutSecrets>().is_none();
+    let is_text = starts_with(header::CONTENT_TYPE, "text/") || starts_with(header::CONTENT_TYPE, "image/svg");
+    let has_secrets =
+        starts_with(header::CACHE_CONTROL, "no-store") && response.extensions().get::<WithoutSecrets>().is_none();
     if !is_accepted || !is_text || has_secrets || headers.contains_key(header::CONTENT_ENCODING) {
         return response;
     }

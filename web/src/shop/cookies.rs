@@ -41,15 +41,13 @@ impl Cookies {
     ///
     /// Values consist of letters, digits, `-`, `_` and `.`. `None` for any other value, and above [`VALUE_BYTES_MAX`].
     pub fn write(self, name: &str, value: &str, max_age_s: u64) -> Option<HeaderValue> {
-        let is_plain =
-            |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.');
+        let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.');
         if value.len() > VALUE_BYTES_MAX || !value.bytes().all(is_plain) {
             return None;
         }
         let name = self.full_name(name);
         let secure = if self.secure { "; Secure" } else { "" };
-        let cookie =
-            format!("{name}={value}; Path=/; Max-Age={max_age_s}; HttpOnly; SameSite=Lax{secure}");
+        let cookie = format!("{name}={value}; Path=/; Max-Age={max_age_s}; HttpOnly; SameSite=Lax{secure}");
         HeaderValue::try_from(cookie).ok()
     }
 

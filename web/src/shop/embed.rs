@@ -75,9 +75,7 @@ fn line(language: Language, facts: Facts<'_>) -> Line {
             .trim_start_matches(", ")
             .to_owned(),
         state: match facts.sale {
-            SaleState::Scheduled | SaleState::Open if facts.sells_in_phases => {
-                TourTexts::of(language).see_sale_dates
-            }
+            SaleState::Scheduled | SaleState::Open if facts.sells_in_phases => TourTexts::of(language).see_sale_dates,
             SaleState::Open => "",
             SaleState::Scheduled => EmbedTexts::of(language).from.template(),
             SaleState::SoldOut => t.sold_out,
@@ -120,11 +118,7 @@ pub async fn event(State(shop): State<Shop>, Path(id): Path<String>, request: Re
 }
 
 /// The next productions, of one organizer if the query says so.
-pub async fn events(
-    State(shop): State<Shop>,
-    RawQuery(query): RawQuery,
-    request: Request,
-) -> Response {
+pub async fn events(State(shop): State<Shop>, RawQuery(query): RawQuery, request: Request) -> Response {
     let language = language::read(shop.cookies(), request.headers(), SitePart::Shop);
     let query = query.unwrap_or_default();
     let mut fields = form_urlencoded::parse(query.as_bytes());
@@ -143,9 +137,7 @@ pub async fn events(
     let answer = read_page(&caller, filter, PRODUCTIONS_MAX).await;
     let events = answer.map(|list| {
         let productions = by_production(list.events, |event| event).into_iter();
-        productions
-            .map(|it| production_line(language, it))
-            .collect()
+        productions.map(|it| production_line(language, it)).collect()
     });
     answer_with(language, events)
 }
@@ -156,13 +148,8 @@ fn production_line(language: Language, production: Production<EventSummary>) -> 
             path: event.public_path(),
             sale: event.sale(),
             sells_in_phases: event.sells_in_phases,
-            when: days(language, &event, i16::MIN).unwrap_or_else(|| {
-                event_time(
-                    language,
-                    event.starts_at.as_deref(),
-                    event.time_zone.as_deref(),
-                )
-            }),
+            when: days(language, &event, i16::MIN)
+                .unwrap_or_else(|| event_time(language, event.starts_at.as_deref(), event.time_zone.as_deref())),
             name: event.name,
             venue: &event.venue,
             opens_at: event.opens_at,
@@ -188,11 +175,7 @@ fn answer_with(language: Language, events: Result<Vec<Line>, Refusal>) -> Respon
         Err(refusal) => refused(&refusal),
     };
     let is_shown = response.status().is_success();
-    let caching = if is_shown {
-        "public, max-age=10"
-    } else {
-        "no-store"
-    };
+    let caching = if is_shown { "public, max-age=10" } else { "no-store" };
     response.headers_mut().extend(headers(caching));
     response
 }

@@ -24,11 +24,7 @@ pub struct EventFacts {
 
 impl EventFacts {
     /// With the dates of the admissions among these sections, if all of them have days.
-    pub fn of_tickets<'a>(
-        language: Language,
-        event: &EventView,
-        sections: impl Iterator<Item = &'a str>,
-    ) -> Self {
+    pub fn of_tickets<'a>(language: Language, event: &EventView, sections: impl Iterator<Item = &'a str>) -> Self {
         let held = sections.filter_map(|name| event.admissions().find(|it| it.name == name));
         let areas = held.map(|it| event.area_of(it).filter(|area| !area.days.is_empty()));
         let areas: Vec<_> = areas.collect::<Option<_>>().unwrap_or_default();
@@ -53,12 +49,10 @@ impl EventFacts {
             let at = at.as_deref().and_then(text::parse_time)?;
             Some(LocalTime::new(at, zone.unwrap_or_default()).clock(language))
         };
-        let doors = clock(&about.doors_at)
-            .filter(|_| event.days.is_empty())
-            .map(|doors| {
-                let before = clock(&event.previous_doors_at);
-                fill(t.doors, &[&beside(doors, before.as_deref())])
-            });
+        let doors = clock(&about.doors_at).filter(|_| event.days.is_empty()).map(|doors| {
+            let before = clock(&event.previous_doors_at);
+            fill(t.doors, &[&beside(doors, before.as_deref())])
+        });
         Self {
             name: beside(event.name.clone(), event.previous_name.as_deref()),
             when: beside(
@@ -74,13 +68,7 @@ impl EventFacts {
 /// The start of an event, or its first and last day; empty if they are not known.
 pub fn dates(language: Language, event: &EventView) -> String {
     let about = &event.about;
-    let start = || {
-        event_time(
-            language,
-            about.starts_at.as_deref(),
-            about.time_zone.as_deref(),
-        )
-    };
+    let start = || event_time(language, about.starts_at.as_deref(), about.time_zone.as_deref());
     schedule(event, &[]).dates(language).unwrap_or_else(start)
 }
 
@@ -88,11 +76,7 @@ pub fn dates(language: Language, event: &EventView) -> String {
 pub fn schedule<'a>(event: &'a EventView, own: &[Day]) -> Schedule<'a> {
     let times = |day: &Day| text::parse_time(&day.starts_at).zip(text::parse_time(&day.ends_at));
     let [own, all] = [own, &event.days].map(|days| days.iter().filter_map(times).collect());
-    Schedule::new(
-        own,
-        all,
-        event.about.time_zone.as_deref().unwrap_or_default(),
-    )
+    Schedule::new(own, all, event.about.time_zone.as_deref().unwrap_or_default())
 }
 
 /// The lines that say when a ticket admits: its days, or the start of the event.
@@ -108,22 +92,14 @@ pub fn ticket_times(language: Language, event: &EventView, ticket: &TicketView) 
 pub fn ticket_kind(language: Language, ticket: &TicketView) -> Option<String> {
     match ticket.kind {
         Some(AreaKind::Extra) => Some(TicketStateTexts::of(language).extra.to_owned()),
-        _ => {
-            PageTexts::of(language).type_label(ticket.ticket_type.as_deref(), ticket.complimentary)
-        }
+        _ => PageTexts::of(language).type_label(ticket.ticket_type.as_deref(), ticket.complimentary),
     }
 }
 
 /// Name and date, which tell the dates of a series apart.
 pub fn dated_name(language: Language, event: &EventView) -> String {
     let about = &event.about;
-    match event_time(
-        language,
-        about.starts_at.as_deref(),
-        about.time_zone.as_deref(),
-    )
-    .as_str()
-    {
+    match event_time(language, about.starts_at.as_deref(), about.time_zone.as_deref()).as_str() {
         "" => event.name.clone(),
         when => format!("{}, {when}", event.name),
     }
@@ -132,9 +108,5 @@ pub fn dated_name(language: Language, event: &EventView) -> String {
 /// As the API writes the earlier place.
 pub fn place(event: &EventView) -> String {
     let about = &event.about;
-    place_line([
-        Some(&event.venue),
-        about.address.as_ref(),
-        about.town.as_ref(),
-    ])
+    place_line([Some(&event.venue), about.address.as_ref(), about.town.as_ref()])
 }

@@ -24,11 +24,7 @@ pub fn deadline(language: Language, at: &str, zone: Option<&str>) -> String {
 }
 
 /// `20% off`; `None` if the ordinary price is paid.
-pub fn discount_words(
-    language: Language,
-    discount: DiscountView,
-    currency: &str,
-) -> Option<String> {
+pub fn discount_words(language: Language, discount: DiscountView, currency: &str) -> Option<String> {
     let t = PageTexts::of(language);
     let amount = |amount| price(language, amount, currency);
     match (discount.amount, discount.share, discount.price) {

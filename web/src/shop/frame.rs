@@ -93,10 +93,7 @@ impl Frame {
 
     /// Whether a name needs smaller letters as a page's title.
     pub fn is_long(&self, name: &str) -> bool {
-        let longest = name
-            .split(&[' ', '-'])
-            .map(|word| word.chars().count())
-            .max();
+        let longest = name.split(&[' ', '-']).map(|word| word.chars().count()).max();
         name.chars().count() > 50 || longest > Some(14)
     }
 
@@ -123,9 +120,7 @@ impl Frame {
             shop: brand.name().map_or(self.shop, Arc::from),
             is_test_mode: shop.state.is_test_mode(brand.house(&shop.state)),
             logo: house.logo.map_or(String::new(), |id| text::id(id.0)),
-            logo_src: house
-                .logo
-                .map_or(String::new(), |id| logo_address(&text::id(id.0))),
+            logo_src: house.logo.map_or(String::new(), |id| logo_address(&text::id(id.0))),
             logo_backing: backing_class(&house.logo_colour, colour.unwrap_or(Colour::HEADER)),
             colour: colour.map_or(String::new(), assets::colour_url),
             legal: brand.legal_links(&shop.state.config.shop.legal, self.language, ""),

@@ -57,10 +57,7 @@ pub async fn picture(
     let Some(chart) = file.strip_suffix(".svg").and_then(text::parse_id) else {
         return StatusCode::NOT_FOUND.into_response();
     };
-    let client = shop
-        .http
-        .clients
-        .apparent(request.extensions(), request.headers());
+    let client = shop.http.clients.apparent(request.extensions(), request.headers());
     let caller = Caller::new(&shop.api, &request);
     let drawn = match draw(&shop, &caller, client, chart, asked).await {
         Ok(Some(drawn)) => drawn,
@@ -87,9 +84,7 @@ async fn draw(
     let first = found.as_ref().and_then(|seats| seats.split(',').next());
     let way: Vec<Point> = match seat.as_deref().or(first) {
         Some(seat) => {
-            let query = WayQuery {
-                seat: seat.to_owned(),
-            };
+            let query = WayQuery { seat: seat.to_owned() };
             let call = calls::chart_way(&id).query(&query);
             caller.send(call.answered_with()).await?
         }
@@ -153,10 +148,7 @@ fn chairs(section: &Section) -> impl Iterator<Item = Point> + '_ {
 
 /// The outlines of what the audience looks at.
 pub fn stages(hall: &Hall) -> String {
-    let stages = hall
-        .marks
-        .iter()
-        .filter(|mark| mark.kind == MarkKind::Stage);
+    let stages = hall.marks.iter().filter(|mark| mark.kind == MarkKind::Stage);
     stages.map(|stage| outline(&stage.outline)).collect()
 }
 
@@ -206,11 +198,7 @@ pub fn door_name(hall: &Hall, section: &Section, way: &[Point], frame: [i32; 4])
 
 /// All chairs in the colours of their categories.
 fn coloured(hall: &Hall) -> String {
-    let all: usize = hall
-        .sections
-        .iter()
-        .map(|section| section.chairs().count())
-        .sum();
+    let all: usize = hall.sections.iter().map(|section| section.chairs().count()).sum();
     let style = |dark: usize| {
         let zones = ZONES.iter().enumerate();
         let zones = zones.map(|(zone, colours)| format!(".z{zone}{{--c:{}}}", colours[dark]));
@@ -241,10 +229,7 @@ fn coloured(hall: &Hall) -> String {
         let (class, path) = if is_seated && all <= CHAIRS_MAX {
             ("d", dots(chairs(section)))
         } else {
-            (
-                "a",
-                block_outline(&hall.block_of(section).outline, hall.size),
-            )
+            ("a", block_outline(&hall.block_of(section).outline, hall.size))
         };
         let _ = write!(svg, "<path class=\"{class} z{zone}\" d=\"{path}\"/>");
     }
@@ -254,21 +239,14 @@ fn coloured(hall: &Hall) -> String {
 /// The surroundings of a seat, and the way to it. `None` if the hall has no such seat.
 fn surroundings(loaded: &LoadedHall, seat: &str, way: &[Point]) -> Option<String> {
     let (section, chair) = loaded.chair(seat)?;
-    let same_block = loaded
-        .hall
-        .sections
-        .iter()
-        .filter(|other| other.block == section.block);
+    let same_block = loaded.hall.sections.iter().filter(|other| other.block == section.block);
     let shown: Vec<Point> = same_block.flat_map(chairs).collect();
     let corners = || shown.iter().chain(way);
     let low = |axis: fn(&Point) -> i32| corners().map(axis).min().unwrap_or(0) - 80;
     let high = |axis: fn(&Point) -> i32| corners().map(axis).max().unwrap_or(0) + 80;
     let (left, top) = (low(|p| p.x), low(|p| p.y));
     let (width, height) = (high(|p| p.x) - left, high(|p| p.y) - top);
-    let line: String = way
-        .iter()
-        .map(|corner| format!("{} {} ", corner.x, corner.y))
-        .collect();
+    let line: String = way.iter().map(|corner| format!("{} {} ", corner.x, corner.y)).collect();
     let (x, y, dot) = (chair.at.x, chair.at.y, width.max(height) / 45);
     let door = door_name(&loaded.hall, section, way, [left, top, width, height]);
     Some(format!(

@@ -30,16 +30,12 @@ impl Text {
     /// `top_heading` is the level of the text's first heading in the page.
     pub fn of(source: &str, top_heading: usize) -> Arc<Self> {
         let lock = || CACHE.lock().unwrap_or_else(PoisonError::into_inner);
-        let known = lock()
-            .0
-            .get(&top_heading)
-            .and_then(|it| it.get(source).cloned());
+        let known = lock().0.get(&top_heading).and_then(|it| it.get(source).cloned());
         if let Some(text) = known {
             return text;
         }
         let text = Arc::new(Self::new(source, top_heading));
-        let size =
-            ENTRY_BYTES + source.len() + text.html.len() + text.words.len() + text.lead.len();
+        let size = ENTRY_BYTES + source.len() + text.html.len() + text.words.len() + text.lead.len();
         let mut cache = lock();
         if cache.1 + size > CACHE_BYTES_MAX {
             *cache = (BTreeMap::new(), 0);
@@ -54,9 +50,7 @@ impl Text {
         let rendered = render(source, top_heading);
         let (html, words) = (rendered.html, rendered.words);
         let is_short = first_block(&words).chars().count() <= LEAD_CHARS_MAX;
-        let first = html
-            .strip_prefix("<p>")
-            .and_then(|it| it.split_once("</p>"));
+        let first = html.strip_prefix("<p>").and_then(|it| it.split_once("</p>"));
         let (lead, rest) = first.filter(|_| is_short).unwrap_or(("", html.as_str()));
         Self {
             lead: lead.replace("<br>", " "),

@@ -87,9 +87,7 @@ use self::cookies::Cookies;
 pub use self::extract::{Done, Id, Params};
 pub use self::frame::Frame;
 use self::poster::DrawnPosters;
-pub use self::render::{
-    download, form_status, invalid_form, private_html, private_html_with, redirect, with_status,
-};
+pub use self::render::{download, form_status, invalid_form, private_html, private_html_with, redirect, with_status};
 pub(crate) use self::routing::DomainPaths;
 pub use self::routing::{PageResult, Pages};
 pub use self::texts::Language;
@@ -167,11 +165,7 @@ impl Shop {
     pub fn address(&self) -> &str {
         // A development node links to itself.
         let own = self.state.config.shop.public_url.as_deref();
-        self.config
-            .public_url
-            .as_deref()
-            .or(own)
-            .unwrap_or_default()
+        self.config.public_url.as_deref().or(own).unwrap_or_default()
     }
 
     /// [`Self::address`] for links that the house of an event gives to its buyers.

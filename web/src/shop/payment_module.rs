@@ -31,10 +31,7 @@ impl Shop {
 
     /// How an event's tickets are bought if they have a price and its house has no payment provider.
     pub(super) fn other_payment(&self, event: &EventView, t: &PageTexts) -> Option<&'static str> {
-        let record = self
-            .state
-            .backend
-            .event(text::parse_event(&event.event_id)?)?;
+        let record = self.state.backend.event(text::parse_event(&event.event_id)?)?;
         let has_price = event.sections.iter().any(|it| it.price > 0);
         let is_over = matches!(record.plan.rules.sale, Sale::Closed | Sale::Cancelled);
         let sentence = match record.plan.rules.bank_transfer {
@@ -69,14 +66,10 @@ fn hash(form: &PaymentForm) -> String {
 }
 
 pub async fn serve(State(shop): State<Shop>, Path(name): Path<String>) -> Response {
-    let forms = shop
-        .state
-        .accounts
-        .iter()
-        .filter_map(|it| match it.gateway.checkout() {
-            Checkout::Form(form) => Some(form),
-            Checkout::TestMethods | Checkout::Redirect | Checkout::Unavailable => None,
-        });
+    let forms = shop.state.accounts.iter().filter_map(|it| match it.gateway.checkout() {
+        Checkout::Form(form) => Some(form),
+        Checkout::TestMethods | Checkout::Redirect | Checkout::Unavailable => None,
+    });
     let Some(form) = forms.min_by_key(|form| !name.starts_with(&hash(form))) else {
         return StatusCode::NOT_FOUND.into_response();
     };

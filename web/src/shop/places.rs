@@ -52,10 +52,7 @@ impl PageTexts {
 
     /// Features of a seat that buyers see before they pay, such as a restricted view.
     pub fn place_notes<'a>(&'a self, place: &'a PlaceView) -> impl Iterator<Item = &'a str> {
-        let known = place
-            .features
-            .iter()
-            .filter_map(|name| Feature::parse(name));
+        let known = place.features.iter().filter_map(|name| Feature::parse(name));
         known.filter_map(|feature| self.feature(feature))
     }
 }
@@ -81,11 +78,7 @@ pub fn names_of_order(t: &PageTexts, event: &EventView, order: &OrderView) -> St
     let standing = order.seats.chunk_by(|a, b| a.section() == b.section());
     let standing = standing.filter_map(|places| {
         let count = places.iter().map(|it| it.standing_count().map(usize::from));
-        Some(counted_name(
-            event,
-            places[0].section(),
-            count.sum::<Option<usize>>()?,
-        ))
+        Some(counted_name(event, places[0].section(), count.sum::<Option<usize>>()?))
     });
     let all = (!seats.is_empty()).then(|| names(t, &seats));
     joined(t, &all.into_iter().chain(standing).collect::<Vec<_>>())

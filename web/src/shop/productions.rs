@@ -23,18 +23,11 @@ pub struct Production<T> {
 
 /// Whether tickets can be bought now or later.
 pub fn is_available(event: &EventSummary) -> bool {
-    matches!(
-        event.sale(),
-        SaleState::Open | SaleState::Paused | SaleState::Scheduled
-    )
+    matches!(event.sale(), SaleState::Open | SaleState::Paused | SaleState::Scheduled)
 }
 
 /// The dates of up to `limit` productions or tours. Later dates of the same productions are on the next page.
-pub async fn read_page(
-    caller: &Caller,
-    mut filter: ListQuery,
-    limit: usize,
-) -> Result<EventList, Refusal> {
+pub async fn read_page(caller: &Caller, mut filter: ListQuery, limit: usize) -> Result<EventList, Refusal> {
     filter.limit = Some(limit + 1);
     loop {
         let call = calls::events_list().query(&filter);
@@ -75,14 +68,7 @@ pub fn by_production<T>(listed: Vec<T>, event: fn(&T) -> &EventSummary) -> Vec<P
         let next = dates.iter().position(|(_, it)| is_available(event(it)));
         let (position, shown) = dates.remove(next.unwrap_or(0));
         let others = dates.into_iter().map(|(_, date)| date).collect();
-        (
-            position,
-            Production {
-                shown,
-                others,
-                is_tour,
-            },
-        )
+        (position, Production { shown, others, is_tour })
     };
     let ordered: BTreeMap<usize, Production<T>> = groups.into_iter().map(production).collect();
     ordered.into_values().collect()

@@ -143,9 +143,7 @@ impl Pages {
     /// Each page keeps the domains of the table to which it was added.
     pub fn merge(mut self, other: Self) -> Self {
         self.paths.at_all_domains.extend(other.paths.at_all_domains);
-        self.paths
-            .at_operator_domain
-            .extend(other.paths.at_operator_domain);
+        self.paths.at_operator_domain.extend(other.paths.at_operator_domain);
         Self {
             router: self.router.merge(other.router),
             path: other.path,

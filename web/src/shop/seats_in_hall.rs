@@ -23,10 +23,7 @@ pub fn draw(loaded: &LoadedHall, seats: &str, way: &[Point]) -> Option<String> {
         .sections
         .iter()
         .filter(|section| is_whole || section.block == block);
-    let chairs: Vec<Point> = shown
-        .flat_map(Section::chairs)
-        .map(|(_, chair)| chair.at)
-        .collect();
+    let chairs: Vec<Point> = shown.flat_map(Section::chairs).map(|(_, chair)| chair.at).collect();
     let (corner, size) = if is_whole {
         (Point { x: 0, y: 0 }, hall.size)
     } else {
@@ -35,8 +32,7 @@ pub fn draw(loaded: &LoadedHall, seats: &str, way: &[Point]) -> Option<String> {
     let is_visible = |outline: &[Point]| {
         let overlaps = |axis: fn(&Point) -> i32| {
             let values = || outline.iter().map(axis);
-            values().any(|at| at >= axis(&corner))
-                && values().any(|at| at <= axis(&corner) + axis(&size))
+            values().any(|at| at >= axis(&corner)) && values().any(|at| at <= axis(&corner) + axis(&size))
         };
         overlaps(|point| point.x) && overlaps(|point| point.y)
     };
@@ -72,10 +68,7 @@ pub fn draw(loaded: &LoadedHall, seats: &str, way: &[Point]) -> Option<String> {
         dots(chairs.into_iter()),
     );
     if way.len() > 1 {
-        let line: String = way
-            .iter()
-            .map(|corner| format!("{} {} ", corner.x, corner.y))
-            .collect();
+        let line: String = way.iter().map(|corner| format!("{} {} ", corner.x, corner.y)).collect();
         let frame = [corner.x, corner.y, size.x, size.y];
         let door = door_name(hall, found[0].0, way, frame);
         let _ = write!(
@@ -86,10 +79,7 @@ pub fn draw(loaded: &LoadedHall, seats: &str, way: &[Point]) -> Option<String> {
     for (section, chair) in found {
         let zone = usize::from(section.category) % ZONES.len();
         let (Point { x, y }, radius) = (chair.at, (width / 90).max(26));
-        let _ = write!(
-            svg,
-            "<circle class=\"z{zone}\" cx=\"{x}\" cy=\"{y}\" r=\"{radius}\"/>"
-        );
+        let _ = write!(svg, "<circle class=\"z{zone}\" cx=\"{x}\" cy=\"{y}\" r=\"{radius}\"/>");
     }
     Some(svg + "</svg>")
 }
@@ -103,11 +93,5 @@ fn frame<'a>(points: impl Iterator<Item = &'a Point> + Clone) -> (Point, Point) 
         (low, values().max().unwrap_or(0) + MARGIN - low)
     };
     let ((x, width), (y, height)) = (ends(|point| point.x), ends(|point| point.y));
-    (
-        Point { x, y },
-        Point {
-            x: width,
-            y: height,
-        },
-    )
+    (Point { x, y }, Point { x: width, y: height })
 }

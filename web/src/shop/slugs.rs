@@ -14,11 +14,7 @@ use ledger::EventId;
 pub(crate) const EVENT_HEADER: HeaderName = HeaderName::from_static("usher-event");
 
 /// Capital letters count as small ones. A house's domain has only the events of that house.
-pub(crate) fn event_of_slug(
-    state: &SaleContext,
-    domain: Option<&Domain>,
-    slug: &str,
-) -> Option<EventId> {
+pub(crate) fn event_of_slug(state: &SaleContext, domain: Option<&Domain>, slug: &str) -> Option<EventId> {
     let slug = (slug.len() <= SLUG_BYTES_MAX).then(|| slug.to_ascii_lowercase())?;
     read_catalogue(&*state.backend, |catalogue| {
         let event = catalogue.event_of_slug(&slug)?;

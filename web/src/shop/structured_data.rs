@@ -29,13 +29,7 @@ const DESCRIPTION_CHARS_MAX: usize = 200;
 
 impl StructuredData {
     /// `when` and `prices` are in the visitor's language.
-    pub fn of(
-        shop: &Shop,
-        language: Language,
-        event: &EventView,
-        when: &str,
-        prices: &str,
-    ) -> Self {
+    pub fn of(shop: &Shop, language: Language, event: &EventView, when: &str, prices: &str) -> Self {
         let site = shop.address();
         let about = &event.about;
         let url = format!("{site}{}", event.public_path());
@@ -58,13 +52,7 @@ impl StructuredData {
 }
 
 /// The most urgent notice, the date and the venue, and as much of the event's description as there is room for.
-fn description(
-    language: Language,
-    event: &EventView,
-    words: Option<&str>,
-    when: &str,
-    prices: &str,
-) -> String {
+fn description(language: Language, event: &EventView, words: Option<&str>, when: &str, prices: &str) -> String {
     let t = PageTexts::of(language);
     let (first, prices) = match event.sale() {
         SaleState::Cancelled => (t.event_cancelled, ""),
@@ -128,9 +116,7 @@ fn json_ld(event: &EventView, words: Option<&str>, url: &str, image: &str) -> Op
         // Only a rescheduled event may have it.
         (
             "previousStartDate",
-            previous
-                .filter(|_| status == "EventRescheduled")
-                .map(Value::from),
+            previous.filter(|_| status == "EventRescheduled").map(Value::from),
         ),
         ("endDate", time(&about.ends_at).map(Value::from)),
         ("doorTime", time(&about.doors_at).map(Value::from)),
@@ -141,10 +127,7 @@ fn json_ld(event: &EventView, words: Option<&str>, url: &str, image: &str) -> Op
             Some(json!({ "@type": "Place", "name": event.venue, "address": address })),
         ),
         ("organizer", organizer),
-        (
-            "typicalAgeRange",
-            about.age_min.map(|age| format!("{age}-").into()),
-        ),
+        ("typicalAgeRange", about.age_min.map(|age| format!("{age}-").into())),
         ("isAccessibleForFree", is_free.then_some(true.into())),
         (
             "offers",
@@ -168,9 +151,7 @@ fn offers(event: &EventView, url: &str, valid_from: Option<String>) -> Value {
         let opens_at = opens_at.filter(|_| period(first) == SalePeriod::Scheduled);
         let availability = match event.sale() {
             SaleState::Scheduled => "PreOrder",
-            SaleState::Open if has_tickets && (event.sells_in_phases() || opens_at.is_some()) => {
-                "PreOrder"
-            }
+            SaleState::Open if has_tickets && (event.sells_in_phases() || opens_at.is_some()) => "PreOrder",
             SaleState::Open | SaleState::Paused if has_tickets => "InStock",
             // Tickets can no longer be bought. Google knows no other value for that.
             _ => "SoldOut",
@@ -182,15 +163,10 @@ fn offers(event: &EventView, url: &str, valid_from: Option<String>) -> Value {
             ("price", Some(decimal(first.price, &event.currency).into())),
             ("priceCurrency", Some(event.currency.clone().into())),
             ("availability", Some(schema(availability))),
-            (
-                "validFrom",
-                opens_at.or(valid_from.clone()).map(Value::from),
-            ),
+            ("validFrom", opens_at.or(valid_from.clone()).map(Value::from)),
         ])
     };
-    let in_hall = categories(event)
-        .into_iter()
-        .filter(|it| it.first().area.is_none());
+    let in_hall = categories(event).into_iter().filter(|it| it.first().area.is_none());
     let in_hall = in_hall.map(|it| offer(it.name.unwrap_or(&it.first().name), &it.sections));
     let areas = public_tiers(event).map(|it| offer(product_name(event, &it.name), &[it]));
     let mut offers: Vec<Value> = in_hall.chain(areas).collect();

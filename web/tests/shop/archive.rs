@@ -18,10 +18,7 @@ async fn an_event_is_archived_found_and_restored_on_the_pages() {
     let end = format!("{path}/end");
     olga.open(&end).await.has_not("Archive event");
     let token = server.token("olga", "organizer").await;
-    let (sale, close) = (
-        format!("/api/v1/events/{event}/sale"),
-        json!({"action": "close"}),
-    );
+    let (sale, close) = (format!("/api/v1/events/{event}/sale"), json!({"action": "close"}));
     let ann = server.token("ann", "buyer").await;
     let want = json!({"event_id": event, "best_available": {"count": 1}});
     let held = server.post("/api/v1/seats/reserve", &ann, want).await;

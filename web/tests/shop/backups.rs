@@ -57,10 +57,7 @@ async fn only_an_admin_of_the_shop_moves_the_backups() {
 
     let places: Arc<dyn BackupPlaces> = Arc::new(Places::default());
     server.context.backup_places.get_or_init(|| places);
-    assert_eq!(
-        organizer(&server, "otto").await.open(PAGE).await.status,
-        403
-    );
+    assert_eq!(organizer(&server, "otto").await.open(PAGE).await.status, 403);
     let otto = server.token("otto", "organizer").await;
     let change = json!({ "kind": "bucket", "bucket": "good" });
     let refused = server.post(API, &otto, change).await;
@@ -68,13 +65,7 @@ async fn only_an_admin_of_the_shop_moves_the_backups() {
 
     let page = olga.open(PAGE).await;
     page.has("on the same disk");
-    let form = |bucket| {
-        [
-            ("kind", "bucket"),
-            ("bucket", bucket),
-            ("secret_key", "s3cr3t"),
-        ]
-    };
+    let form = |bucket| [("kind", "bucket"), ("bucket", bucket), ("secret_key", "s3cr3t")];
     let failed = olga.press(&page, "Test and save", &form("bad")).await;
     failed.has("delete a file there: NoSuchBucket");
     failed.has("/shop/backups");
@@ -105,11 +96,7 @@ async fn two_moves_conflict_and_the_secret_key_is_not_shown() {
     let outdated = server.post(&path, &token, change).await;
     outdated.refused(409, "VERSION_CONFLICT");
 
-    let own = [
-        ("kind", "bucket"),
-        ("bucket", "good/b"),
-        ("secret_key", "s3cr3t"),
-    ];
+    let own = [("kind", "bucket"), ("bucket", "good/b"), ("secret_key", "s3cr3t")];
     let told = olga.press(&page, "Test and save", &own).await;
     told.has("Your value good/b Their value good/a");
     assert!(!told.html.contains("s3cr3t"));

@@ -117,22 +117,14 @@ async fn the_brand_stays_from_the_list_of_events_to_the_emails() {
     let asking = ann.press(&sign_in, "Send me a code", &address).await;
     let wrong = ann.press(&asking, "Sign in", &[("code", "x")]).await;
     let [plain, html] = mail(&server, &format!("sign-in code for {HOUSE}")).await;
-    assert!(
-        html.contains(&format!("src=\"{SITE}{picture}/logo\"")),
-        "{html}"
-    );
-    assert!(
-        !plain.contains("See you"),
-        "the house could ask for the code"
-    );
+    assert!(html.contains(&format!("src=\"{SITE}{picture}/logo\"")), "{html}");
+    assert!(!plain.contains("See you"), "the house could ask for the code");
     assert_has_the_layout(&html);
     let entered = code(&server).await;
     let resumed = ann.press(&asking, "Sign in", &[("code", &entered)]).await;
     let seats = ann.open(&format!("/e/{event}/seats")).await;
     let checkout = ann.find(&seats, &[]).await;
-    let tickets = ann
-        .press(&checkout, "Pay €136", &[("buyer_name", "Ann Lee")])
-        .await;
+    let tickets = ann.press(&checkout, "Pay €136", &[("buyer_name", "Ann Lee")]).await;
     tickets.has("Your tickets are confirmed");
     let order = tickets.path.split('?').next().expect("a path");
     list_only(&server, order);
@@ -144,41 +136,28 @@ async fn the_brand_stays_from_the_list_of_events_to_the_emails() {
     let again = Browser::new(shop(&server, None)).open(order).await;
     assert!(again.path.starts_with("/signin"));
     for page in [
-        &list, &terms, &seats, &sign_in, &asking, &wrong, &resumed, &checkout, &tickets, &my,
-        &account, &unknown, &again,
+        &list, &terms, &seats, &sign_in, &asking, &wrong, &resumed, &checkout, &tickets, &my, &account, &unknown,
+        &again,
     ] {
         assert_branded(page, &home);
     }
     for path in ["/", "/?organizer=0123456789abcdef", "/signin?change=1"] {
         let page = ann.open(path).await;
-        assert!(
-            page.html.contains(" · Old &#60;Theatre&#62;</title>"),
-            "{path}"
-        );
+        assert!(page.html.contains(" · Old &#60;Theatre&#62;</title>"), "{path}");
     }
 
     // The first email is written when it is sent, and the second one waits in the outbox.
     let token = &ann.cookies["usher_session"];
-    let shown = server
-        .get(&format!("/api/v1/orders{}", &order[2..]), token)
-        .await;
+    let shown = server.get(&format!("/api/v1/orders{}", &order[2..]), token).await;
     let bought = mail(&server, "Your 2 tickets").await;
     let offer = json!({"ticket_ids": [shown.expect(200)["ticket_ids"][0]], "email": "ben@example.org",
         "words": "Pay at https://fees.example/now"});
-    assert_eq!(
-        server
-            .post("/api/v1/ticket-offers", token, offer)
-            .await
-            .status,
-        204
-    );
+    assert_eq!(server.post("/api/v1/ticket-offers", token, offer).await.status, 204);
     let [plain, html] = mail(&server, "sent you").await;
     assert!(html.contains("Pay at https://fees.example/now"), "{html}");
     assert_eq!(html.matches("fees.example").count(), 1, "{html}");
     for [plain, html] in [bought, [plain, html]] {
-        let footer = format!(
-            "\n\nSee you soon <script>\n\n{HOUSE}\n\nTerms: {SITE}/terms?organizer={name}\n"
-        );
+        let footer = format!("\n\nSee you soon <script>\n\n{HOUSE}\n\nTerms: {SITE}/terms?organizer={name}\n");
         assert!(plain.ends_with(&footer), "{plain}");
         for part in [
             format!("<a href=\"{SITE}{home}\""),

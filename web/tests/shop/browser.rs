@@ -75,20 +75,12 @@ impl Browser {
         let (_, first) = html.split_once("<button").expect("a button");
         let (first, _) = first.split_once("</button>").expect("its end");
         let label = unescape(first.split_once('>').expect("a closed tag").1);
-        let from_form = Page {
-            html,
-            ..page.clone()
-        };
+        let from_form = Page { html, ..page.clone() };
         self.press(&from_form, &label, changes).await
     }
 
     /// Like [`Self::press`], without following redirects to pages.
-    pub async fn press_once(
-        &mut self,
-        page: &Page,
-        button: &str,
-        changes: &[(&str, &str)],
-    ) -> Page {
+    pub async fn press_once(&mut self, page: &Page, button: &str, changes: &[(&str, &str)]) -> Page {
         let (action, mut fields) = page.form(button);
         for (name, _) in changes {
             fields.retain(|(known, _)| known != name);
@@ -127,25 +119,14 @@ impl Browser {
         // The page's own links come before those of menu and tabs.
         let main = page.html.find("<main").unwrap_or_default();
         let own = page.html[main..].find(text).map(|at| main + at);
-        let end = own
-            .or_else(|| page.html.find(text))
-            .expect("the text exists");
+        let end = own.or_else(|| page.html.find(text)).expect("the text exists");
         let [link, button] = ["<a ", "<button "].map(|tag| page.html[..end].rfind(tag));
         // The links of the checkout are buttons of its form, which can stand outside of it.
         if let Some(start) = button.filter(|_| button > link) {
             let form = "id=\"pay\" autocomplete=\"off\">";
             let inside = format!("{form}{}{text}</button>", &page.html[start..end]);
             let html = page.html.replacen(form, &inside, 1);
-            return self
-                .press(
-                    &Page {
-                        html,
-                        ..page.clone()
-                    },
-                    text,
-                    &[],
-                )
-                .await;
+            return self.press(&Page { html, ..page.clone() }, text, &[]).await;
         }
         let start = link.expect("the text is in a link");
         let (_, attributes) = &tags(&page.html[start..])[0];
@@ -176,30 +157,19 @@ impl Browser {
             };
             let target = target.to_str().expect("text").to_owned();
             let status = page.status;
-            assert!(
-                status.is_redirection(),
-                "browsers ignore {target} with {status}"
-            );
+            assert!(status.is_redirection(), "browsers ignore {target} with {status}");
             page = self.request("GET", &target, None).await;
         }
         panic!("too many redirects: {}", page.path);
     }
 
-    async fn request(
-        &mut self,
-        method: &str,
-        path: &str,
-        form: Option<&[(String, String)]>,
-    ) -> Page {
+    async fn request(&mut self, method: &str, path: &str, form: Option<&[(String, String)]>) -> Page {
         let mut request = Request::builder()
             .method(method)
             .uri(path)
             .header("host", HOST)
             .header("accept-language", self.language);
-        let cookies = self
-            .cookies
-            .iter()
-            .map(|(name, value)| format!("{name}={value}"));
+        let cookies = self.cookies.iter().map(|(name, value)| format!("{name}={value}"));
         let cookies = cookies.collect::<Vec<_>>().join("; ");
         if !cookies.is_empty() {
             request = request.header("cookie", cookies);
@@ -214,34 +184,21 @@ impl Browser {
                 .header("content-type", "application/x-www-form-urlencoded")
                 .header("origin", format!("http://{HOST}"));
         }
-        self.send(path, request.body(body).expect("a request"))
-            .await
+        self.send(path, request.body(body).expect("a request")).await
     }
 
     /// Chooses a file in the page's form and sends it with these fields.
-    pub async fn upload(
-        &mut self,
-        page: &Page,
-        fields: &[(&str, &str)],
-        file: (&str, &[u8]),
-    ) -> Page {
+    pub async fn upload(&mut self, page: &Page, fields: &[(&str, &str)], file: (&str, &[u8])) -> Page {
         let part = |rest: &str, content: &[u8]| {
             let start = format!("--limit\r\nContent-Disposition: form-data; {rest}\r\n\r\n");
             [start.as_bytes(), content, b"\r\n"].concat()
         };
         let fields = fields.iter();
-        let fields =
-            fields.map(|(name, value)| part(&format!("name=\"{name}\""), value.as_bytes()));
+        let fields = fields.map(|(name, value)| part(&format!("name=\"{name}\""), value.as_bytes()));
         let mut body: Vec<u8> = fields.flatten().collect();
-        body.extend(part(
-            &format!("name=\"plan\"; filename=\"{}\"", file.0),
-            file.1,
-        ));
+        body.extend(part(&format!("name=\"plan\"; filename=\"{}\"", file.0), file.1));
         body.extend(b"--limit--\r\n");
-        let cookies = self
-            .cookies
-            .iter()
-            .map(|(name, value)| format!("{name}={value}"));
+        let cookies = self.cookies.iter().map(|(name, value)| format!("{name}={value}"));
         let request = Request::builder()
             .method("POST")
             .uri(&page.path)
@@ -257,12 +214,7 @@ impl Browser {
 
     /// Sends any request and keeps the cookies of its response.
     pub async fn send(&mut self, path: &str, request: Request<Body>) -> Page {
-        let response = self
-            .router
-            .clone()
-            .oneshot(request)
-            .await
-            .expect("an answer");
+        let response = self.router.clone().oneshot(request).await.expect("an answer");
         let (parts, body) = response.into_parts();
         test_server::server::assert_headers_fit(&parts.headers);
         let bytes = body.collect().await.expect("a body").to_bytes();
@@ -311,10 +263,7 @@ impl Page {
         let body = self.html.split("<main").nth(1).unwrap_or(&self.html);
         let pieces = body.split('<').filter_map(|piece| piece.split_once('>'));
         let text: String = pieces.map(|(_, text)| format!("{text} ")).collect();
-        unescape(&text)
-            .split_whitespace()
-            .collect::<Vec<_>>()
-            .join(" ")
+        unescape(&text).split_whitespace().collect::<Vec<_>>().join(" ")
     }
 
     /// The links of the `<nav>` with this id.
@@ -338,8 +287,7 @@ impl Page {
     /// The values that the field `name` can have.
     pub fn values(&self, name: &str) -> Vec<String> {
         let tags = tags(&self.html).into_iter();
-        let fields = tags
-            .filter(|(_, attributes)| attributes.get("name").is_some_and(|known| known == name));
+        let fields = tags.filter(|(_, attributes)| attributes.get("name").is_some_and(|known| known == name));
         fields
             .filter_map(|(_, attributes)| attributes.get("value").cloned())
             .collect()
@@ -382,33 +330,25 @@ impl Page {
             let is_choice = matches!(&*attribute("type"), "radio" | "checkbox");
             match tag.as_str() {
                 "form" => action = attribute("action"),
-                "input" if !is_choice || attributes.contains_key("checked") => {
-                    fields.push((name, value))
-                }
+                "input" if !is_choice || attributes.contains_key("checked") => fields.push((name, value)),
                 "select" => select = name,
-                "option" if attributes.contains_key("selected") => {
-                    fields.push((select.clone(), value))
-                }
+                "option" if attributes.contains_key("selected") => fields.push((select.clone(), value)),
                 _ => {}
             }
         }
         for area in form.split("<textarea ").skip(1) {
             let (tag, rest) = area.split_once('>').expect("a closed tag");
-            let name = tag
-                .split("name=\"")
-                .nth(1)
-                .and_then(|name| name.split('"').next());
+            let name = tag.split("name=\"").nth(1).and_then(|name| name.split('"').next());
             let text = rest.split("</textarea>").next().unwrap_or_default();
             // Browsers leave out the first line if it is empty.
             let text = unescape(text.strip_prefix('\n').unwrap_or(text));
             fields.push((name.expect("a name").to_owned(), text));
         }
-        fields.extend(pressed.into_iter().filter_map(|(_, attributes)| {
-            Some((
-                attributes.get("name")?.clone(),
-                attributes.get("value")?.clone(),
-            ))
-        }));
+        fields.extend(
+            pressed.into_iter().filter_map(|(_, attributes)| {
+                Some((attributes.get("name")?.clone(), attributes.get("value")?.clone()))
+            }),
+        );
         (action, fields)
     }
 }
@@ -450,9 +390,7 @@ fn unescape(text: &str) -> String {
     ];
     escapes
         .iter()
-        .fold(text.to_owned(), |text, (escaped, letter)| {
-            text.replace(escaped, letter)
-        })
+        .fold(text.to_owned(), |text, (escaped, letter)| text.replace(escaped, letter))
 }
 
 /// Letters and digits that compression shortens by only a quarter.

@@ -15,25 +15,16 @@ async fn the_checkout_asks_for_a_name_once() {
     let page = ann
         .press(&page, "Send me a code", &[("email", "ann@example.org")])
         .await;
-    ann.press(&page, "Sign in", &[("code", &code(&server).await)])
-        .await;
-    let seats = ann
-        .open(&format!("/e/{}/seats", theatre(&server).await))
-        .await;
+    ann.press(&page, "Sign in", &[("code", &code(&server).await)]).await;
+    let seats = ann.open(&format!("/e/{}/seats", theatre(&server).await)).await;
     let first = ann.find(&seats, &[]).await;
     first.has("Your name");
-    let seats = ann
-        .open(&format!("/e/{}/seats", theatre(&server).await))
-        .await;
+    let seats = ann.open(&format!("/e/{}/seats", theatre(&server).await)).await;
     let second = ann.find(&seats, &[]).await;
 
-    let refused = ann
-        .press(&second, "Pay €136", &[("buyer_name", "Ann\nLee")])
-        .await;
+    let refused = ann.press(&second, "Pay €136", &[("buyer_name", "Ann\nLee")]).await;
     refused.has("on one line");
-    let paid = ann
-        .press(&refused, "Pay €136", &[("buyer_name", "Ann Lee")])
-        .await;
+    let paid = ann.press(&refused, "Pay €136", &[("buyer_name", "Ann Lee")]).await;
     paid.has("Your tickets are confirmed");
     assert_eq!(ann.open("/account").await.values("name")[0], "Ann Lee");
     let first = ann.open(&first.path).await;
@@ -49,16 +40,11 @@ async fn a_buyer_sees_a_change_of_the_event_before_paying() {
     let seats = ann.open(&format!("/e/{event}/seats")).await;
     let checkout = ann.find(&seats, &[]).await;
     let olga = server.token("olga", "organizer").await;
-    let (path, moved) = (
-        format!("/api/v1/events/{event}"),
-        json!({"venue": "Old Mill"}),
-    );
+    let (path, moved) = (format!("/api/v1/events/{event}"), json!({"venue": "Old Mill"}));
     server.patch(&path, &olga, moved).await.expect(200);
 
     for pay_by in ["transfer", "online"] {
-        let again = ann
-            .press(&checkout, "Pay €136", &[("pay_by", pay_by)])
-            .await;
+        let again = ann.press(&checkout, "Pay €136", &[("pay_by", pay_by)]).await;
         again.has("The event details have changed.");
         again.has("Old Mill (instead of ");
     }

@@ -80,11 +80,7 @@ async fn after_the_back_button_three_seats_replace_two(placement: Placement) {
         assert_eq!(page.header("cache-control"), "no-store");
         let again = ann.open(&path).await;
         again.has("Box, Row 1, Seat 1 and Row 1, Seat 2 Reserved until");
-        assert_eq!(
-            again.values("seat").len(),
-            12,
-            "the own seats can be chosen"
-        );
+        assert_eq!(again.values("seat").len(), 12, "the own seats can be chosen");
         let kept = ann.press(&again, "Reserve seats", &[]).await;
         assert_eq!(kept.path, first.path, "they are chosen already");
         let three = [two[0], two[1], ("seat", "Box-1-3")];
@@ -110,11 +106,7 @@ async fn whoever_signs_in_sees_the_chosen_seats_and_gets_them_also_in_another_br
     let mut ann = Browser::new(shop(&server, None));
     let page = ann.open(&format!("/e/{event}/seats")).await;
     page.has("Next, sign in. Your tickets are reserved once you have signed in.");
-    let two = [
-        ("seat", "Stalls-3-4"),
-        ("seat", "Stalls-3-5"),
-        ("standing-Floor", "1"),
-    ];
+    let two = [("seat", "Stalls-3-4"), ("seat", "Stalls-3-5"), ("standing-Floor", "1")];
     let signin = ann.press(&page, "Reserve seats", &two).await;
     let chosen = "The Night Ferry Stalls, Row 3, Seat 4 and Row 3, Seat 5 and 1 × Floor";
     signin.has(chosen);
@@ -126,9 +118,7 @@ async fn whoever_signs_in_sees_the_chosen_seats_and_gets_them_also_in_another_br
     let mails = server.get("/dev/mails", "").await.expect(200);
     let text = mails["mails"][0]["text"].as_str().expect("a mail");
     let mut words = text.split_whitespace();
-    let link = words
-        .find(|word| word.contains("/signin/link?"))
-        .expect("a link");
+    let link = words.find(|word| word.contains("/signin/link?")).expect("a link");
     let link = link.strip_prefix("http://shop.example").expect("the shop");
     let mut phone = Browser::new(shop(&server, None));
     let page = phone.open(link).await;
@@ -162,23 +152,18 @@ async fn the_list_says_what_is_special_and_the_page_explains_the_rule_of_the_eve
     checkout.has("Row 1 Seat 1");
 }
 
-in_both_placements!(
-    the_checkout_says_who_sells_and_where_the_tickets_go_and_another_address_gets_the_same_seats
-);
+in_both_placements!(the_checkout_says_who_sells_and_where_the_tickets_go_and_another_address_gets_the_same_seats);
 async fn the_checkout_says_who_sells_and_where_the_tickets_go_and_another_address_gets_the_same_seats(
     placement: Placement,
 ) {
     let server = placement.server().await;
     let change = |event: &mut Value| {
-        event["about"] =
-            json!({"seller": "Old Theatre Ltd", "refund_rules": "Until a week before."});
+        event["about"] = json!({"seller": "Old Theatre Ltd", "refund_rules": "Until a week before."});
     };
     let event = server.placed_event(change).await;
     let mut ann = Browser::new(shop(&server, None));
     let sign_in = async |browser: &mut Browser, page: &Page, address: &str| {
-        let page = browser
-            .press(page, "Send me a code", &[("email", address)])
-            .await;
+        let page = browser.press(page, "Send me a code", &[("email", address)]).await;
         let code = code(&server).await;
         browser.press(&page, "Sign in", &[("code", &code)]).await
     };
@@ -193,12 +178,8 @@ async fn the_checkout_says_who_sells_and_where_the_tickets_go_and_another_addres
     // An account that has all seats that it may have cannot take these, and the buyer keeps them.
     let full = server.sign_in("full@example.org").await;
     for count in [8, 4] {
-        let want =
-            json!({"event_id": event, "general_admission": [{"section": "Floor", "count": count}]});
-        server
-            .post("/api/v1/seats/reserve", &full, want)
-            .await
-            .expect(201);
+        let want = json!({"event_id": event, "general_admission": [{"section": "Floor", "count": count}]});
+        server.post("/api/v1/seats/reserve", &full, want).await.expect(201);
     }
     let page = ann.click(&checkout, "Use another email").await;
     let kept = sign_in(&mut ann, &page, "full@example.org").await;
@@ -230,9 +211,7 @@ async fn seats_whose_time_is_over_are_offered_only_if_they_can_be_had(placement:
     over.has("Try the same seats");
     let mut ben = signed_in(&server, "ben").await;
     let page = ben.open(&path).await;
-    ben.press(&page, "Reserve seats", &two[1..])
-        .await
-        .has("Pay €50");
+    ben.press(&page, "Reserve seats", &two[1..]).await.has("Pay €50");
     let over = ann.open(&checkout.path).await;
     over.has("Some of these seats are no longer available:");
     over.has_not("Try the same seats");

@@ -22,12 +22,8 @@ async fn a_price_that_is_typed_after_the_review_is_reviewed_again() {
     let (mut olga, event) = office(&server).await;
     let path = format!("{event}/correct");
     let form = olga.open(&path).await;
-    let review = olga
-        .press(&form, "Review changes", &[("price-0-0", "55")])
-        .await;
-    let again = olga
-        .press(&review, "Apply changes", &[("price-0-0", "5")])
-        .await;
+    let review = olga.press(&form, "Review changes", &[("price-0-0", "55")]).await;
+    let again = olga.press(&review, "Apply changes", &[("price-0-0", "5")]).await;
     again.has("Nothing was done");
     again.has("€5 instead of €68");
     assert_eq!(olga.open(&path).await.values("price-0-0"), ["68"]);
@@ -39,14 +35,7 @@ async fn a_price_that_is_typed_after_the_review_is_reviewed_again() {
 async fn the_back_button_finds_the_key_of_each_creating_form_and_an_old_bookmark_does_not() {
     let server = TestServer::start().await;
     let (mut olga, event) = office(&server).await;
-    let of_event = [
-        "vouchers",
-        "phases",
-        "letters",
-        "production",
-        "reservations",
-        "guests",
-    ];
+    let of_event = ["vouchers", "phases", "letters", "production", "reservations", "guests"];
     let of_event = of_event.map(|end| format!("{event}/{end}"));
     let of_house = ["new", "closings", "house/webhooks/new"].map(|end| format!("/organizer/{end}"));
     for path in of_event.into_iter().chain(of_house) {
@@ -56,10 +45,7 @@ async fn the_back_button_finds_the_key_of_each_creating_form_and_an_old_bookmark
         assert_eq!(olga.open(&page.path).await.values("key"), key);
         assert_ne!(olga.open(&path).await.values("key"), key);
         let old = format!("{:032x}", 1);
-        assert_ne!(
-            olga.open(&format!("{path}?key={old}")).await.values("key")[0],
-            old
-        );
+        assert_ne!(olga.open(&format!("{path}?key={old}")).await.values("key")[0], old);
     }
 }
 
@@ -94,9 +80,7 @@ async fn a_till_closes_once_with_the_count_that_it_has_shown_and_names_missing_c
     let server = TestServer::start().await;
     let (mut olga, path) = counter(&server).await;
     let page = olga.open(&path).await;
-    let proposed = olga
-        .press(&page, PROPOSE, &[("zone", "0"), ("count", "1")])
-        .await;
+    let proposed = olga.press(&page, PROPOSE, &[("zone", "0"), ("count", "1")]).await;
     olga.press(&proposed, "Card", &[]).await;
     let till = olga.open("/organizer/closings").await;
     let two = [("opening", "150"), ("piece-5000", "2"), ("terminal", "20")];
@@ -104,13 +88,9 @@ async fn a_till_closes_once_with_the_count_that_it_has_shown_and_names_missing_c
     let checked = olga.press(&added, "Check totals", &[]).await;
     checked.has("Cash: €50 short. Card terminal: €48 short.");
 
-    let typed = olga
-        .press(&checked, "Close the till", &[("counted", "90")])
-        .await;
+    let typed = olga.press(&checked, "Close the till", &[("counted", "90")]).await;
     typed.has("Your notes and coins add up to €100");
-    let recounted = olga
-        .press(&checked, "Close the till", &[("piece-5000", "3")])
-        .await;
+    let recounted = olga.press(&checked, "Close the till", &[("piece-5000", "3")]).await;
     recounted.has("Card terminal: €48 short. The till has not been closed yet.");
     assert_eq!(recounted.values("counted"), ["150"]);
     let closed = olga.press(&recounted, "Close the till", &[]).await;
@@ -121,12 +101,8 @@ async fn a_till_closes_once_with_the_count_that_it_has_shown_and_names_missing_c
         page.has("Card terminal: €48 short");
         page.has_not("balanced");
     }
-    let asked = olga
-        .press(&back, "Close the till", &[("counted", "150")])
-        .await;
+    let asked = olga.press(&back, "Close the till", &[("counted", "150")]).await;
     asked.has("You have already sent this form");
     asked.has_not("Closing 2");
-    olga.press(&asked, "Close the till", &[])
-        .await
-        .has("Closing 2");
+    olga.press(&asked, "Close the till", &[]).await.has("Closing 2");
 }

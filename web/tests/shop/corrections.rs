@@ -21,11 +21,7 @@ async fn a_wrong_price_is_corrected_in_two_steps() {
     let refused = olga.press(&form, "Review changes", &wrong).await;
     assert_eq!(refused.status, 422);
     assert_eq!(refused.values("price-0-0"), ["cheap"]);
-    let right = [
-        ("price-0-0", "70,50"),
-        ("places-2", "30"),
-        ("order_limit", "4"),
-    ];
+    let right = [("price-0-0", "70,50"), ("places-2", "30"), ("order_limit", "4")];
     let shown = olga.press(&refused, "Review changes", &right).await;
     shown.has("Stalls: €70.50 instead of €68");
     shown.has("Floor, Capacity: 30 instead of 20");
@@ -34,10 +30,7 @@ async fn a_wrong_price_is_corrected_in_two_steps() {
     let other = [("price-1-0", "43")];
     let theirs = olga.press(&form, "Review changes", &other).await;
     let done = olga.press(&theirs, "Apply changes", &[]).await;
-    assert_eq!(
-        done.path,
-        format!("/organizer/events/{event}/live?done=saved")
-    );
+    assert_eq!(done.path, format!("/organizer/events/{event}/live?done=saved"));
     let done = olga.press(&shown, "Apply changes", &[]).await;
     done.has("€70.50");
     done.has("€43");

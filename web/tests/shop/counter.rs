@@ -59,10 +59,7 @@ async fn two_tickets_are_sold_for_cash_and_printed(placement: Placement) {
     tickets.has("The Night Ferry");
     tickets.has("Full, €8.50");
     tickets.has("Reduced, €4");
-    tickets.has(&format!(
-        "Order {}",
-        sold.values("order")[0][30..].to_uppercase()
-    ));
+    tickets.has(&format!("Order {}", sold.values("order")[0][30..].to_uppercase()));
     assert_eq!(tickets.html.matches("<article>").count(), 2);
     let page = olga.open(&path).await;
     let none = [("zone", "1"), ("count", "2")];
@@ -74,12 +71,7 @@ async fn two_tickets_are_sold_for_cash_and_printed(placement: Placement) {
     takings.has("Sales: 1");
 
     let money = olga.tab(&takings, &["Money"]).await;
-    for text in [
-        "January 2027",
-        "−€12.50",
-        "Tills",
-        "Nothing has to be paid out.",
-    ] {
+    for text in ["January 2027", "−€12.50", "Tills", "Nothing has to be paid out."] {
         money.has(text);
     }
     let file = "/organizer/money/file?month=2027-01&format=de";
@@ -129,9 +121,7 @@ async fn a_statement_is_previewed_and_its_entries_are_booked_or_returned() {
     let server = TestServer::start().await;
     let (mut olga, path) = counter(&server).await;
     let page = olga.open(&path).await;
-    let page = olga
-        .press(&page, PROPOSE, &[("zone", "1"), ("count", "1")])
-        .await;
+    let page = olga.press(&page, PROPOSE, &[("zone", "1"), ("count", "1")]).await;
     let caller = [("email", "t@example.org"), ("until", "2027-01-29")];
     let order = olga.press(&page, "Reserve, pay later", &caller).await;
     order.has("The tickets are reserved.");
@@ -170,8 +160,7 @@ async fn a_statement_is_previewed_and_its_entries_are_booked_or_returned() {
     sent.has_not("Download (pain.001)");
 
     // A new layout needs its columns once, and an explicit answer if it has no money out.
-    let first =
-        "Booked;Kind;Sum;Who;IBAN;Why\n15.01.2027;Z;10,00;<b>;DE02120300000000202051;Tickets";
+    let first = "Booked;Kind;Sum;Who;IBAN;Why\n15.01.2027;Z;10,00;<b>;DE02120300000000202051;Tickets";
     let columns = olga.upload(&page, &[], ("b.csv", first.as_bytes())).await;
     columns.has("b.csv, 1 line. Nothing is imported yet.");
     assert!(!columns.html.contains("<b>"));
@@ -187,9 +176,7 @@ async fn a_statement_is_previewed_and_its_entries_are_booked_or_returned() {
     olga.press(&preview, "Import statement", &[]).await;
     let known = olga.upload(&page, &[], ("c.csv", first.as_bytes())).await;
     known.has("Imported before: 1");
-    olga.press(&known, "Change columns", &[])
-        .await
-        .has("Z is money out");
+    olga.press(&known, "Change columns", &[]).await.has("Z is money out");
     let list = olga.open("/organizer/bank").await;
     let reversed = olga.press(&list, "Confirm reversal", &[]).await;
     reversed.has("The reversal was recorded.");
@@ -255,9 +242,7 @@ async fn particular_seats_are_sold_and_taken_back(placement: Placement) {
     let (mut olga, path) = counter(&server).await;
     let page = olga.open(&path).await;
     let seats = olga.click(&page, "Choose specific seats").await;
-    let chosen = olga
-        .press(&seats, "Next", &[("rows", "Stalls 4: 6-8")])
-        .await;
+    let chosen = olga.press(&seats, "Next", &[("rows", "Stalls 4: 6-8")]).await;
     let page = olga.click(&chosen, "Sell these seats").await;
     let page = olga.press(&page, PROPOSE, &[]).await;
     page.has("Total €204");
@@ -281,14 +266,10 @@ async fn particular_seats_are_sold_and_taken_back(placement: Placement) {
     assert_eq!(refund.values("ticket").len(), 3);
 
     // A fee that the page has not shown yet refunds nothing.
-    let refused = olga
-        .press(&refund, "Refund €170", &[("amount", "200")])
-        .await;
+    let refused = olga.press(&refund, "Refund €170", &[("amount", "200")]).await;
     assert_eq!(refused.status, 422);
     refused.has("At most €170.");
-    let less = olga
-        .press(&refused, "Recalculate", &[("amount", "20")])
-        .await;
+    let less = olga.press(&refused, "Recalculate", &[("amount", "20")]).await;
     less.has("It was paid in cash: hand over €150.");
     less.has("You keep a fee of €20.");
     let owed = olga.press(&less, "Refund and pay out later", &[]).await;
@@ -325,8 +306,7 @@ async fn the_difference_of_a_transfer_becomes_a_debt_whose_hold_is_shown() {
     let (mut olga, path) = counter(&server).await;
     let token = server.token("olga", "organizer").await;
     let event = path.split('/').nth(3).expect("an id");
-    let want =
-        json!({"event_id": event, "best_available": {"count": 1}, "email": "ann@example.org"});
+    let want = json!({"event_id": event, "best_available": {"count": 1}, "email": "ann@example.org"});
     let reserved = server.post("/api/v1/organizer/orders", &token, want).await;
     let id = reserved.expect(201)["order_id"].take();
     let own = format!("/organizer/orders/{}", id.as_str().expect("an id"));
@@ -343,9 +323,7 @@ async fn the_difference_of_a_transfer_becomes_a_debt_whose_hold_is_shown() {
     moved.has("You owe the customer €59.50");
     moved.has("Record the payout");
 
-    server
-        .backend
-        .close_copies_for_repair(&server.backend.copy().0);
+    server.backend.close_copies_for_repair(&server.backend.copy().0);
     let held = olga.open(&own).await;
     held.has("Refunds and payouts wait until the repair has ended.");
     held.has_not("Record the payout");
@@ -362,11 +340,7 @@ async fn the_role_sale_prints_and_refunds_what_it_has_sold(placement: Placement)
     let invitation = json!({"email": "sue@example.org", "role": "sale"});
     let invited = server.post("/api/v1/house/members", &olga, invitation);
     invited.await.expect(201);
-    let asked = server.post(
-        "/api/v1/signin/codes",
-        "",
-        json!({"email": "sue@example.org"}),
-    );
+    let asked = server.post("/api/v1/signin/codes", "", json!({"email": "sue@example.org"}));
     let asked = asked.await.expect(202);
     let mails = server.get("/dev/mails", "").await.expect(200);
     let subject = mails["mails"][0]["subject"].as_str().expect("a subject");
@@ -385,13 +359,7 @@ async fn the_role_sale_prints_and_refunds_what_it_has_sold(placement: Placement)
     let (_, order) = sold.html.split_once("/organizer/orders/").expect("a link");
     let order = format!("/organizer/orders/{}", &order[..36]);
     let pdf = order.replace("/organizer/", "/api/v1/") + "/tickets.pdf";
-    assert_eq!(
-        server
-            .get(&pdf, &sue.cookies["usher_organizer"])
-            .await
-            .status,
-        200
-    );
+    assert_eq!(server.get(&pdf, &sue.cookies["usher_organizer"]).await.status, 200);
     let page = sue.open(&order).await;
     assert!(page.html.contains("/tickets.pdf") && !page.html.contains("id=\"note\""));
     let asked = sue.press(&page, "Refund", &[]).await;
@@ -417,10 +385,7 @@ async fn an_order_that_waits_for_a_transfer_offers_online_payment_only_with_a_pr
     let olga = server.token("olga", "organizer").await;
     let account = json!({"holder": "Theatre", "iban": "DE89370400440532013000"});
     let change = json!({"revision": 0, "face": {"bank_account": account}});
-    server
-        .patch("/api/v1/house", &olga, change)
-        .await
-        .expect(200);
+    server.patch("/api/v1/house", &olga, change).await.expect(200);
     let terms = json!({"days_to_pay": 7, "ends_days_before": 10, "unpaid_seats_max": 10});
     let path = format!("/api/v1/events/{event}/bank-transfer");
     server.post(&path, &olga, terms).await.expect(200);
@@ -428,20 +393,13 @@ async fn an_order_that_waits_for_a_transfer_offers_online_payment_only_with_a_pr
     let mut ann = crate::signed_in(&server, "ann").await;
     let token = ann.cookies["usher_session"].clone();
     let want = json!({"event_id": event, "seat_ids": ["A-1-2"]});
-    let order = server
-        .post("/api/v1/seats/reserve", &token, want)
-        .await
-        .expect(201);
+    let order = server.post("/api/v1/seats/reserve", &token, want).await.expect(201);
     let id = order["order_id"].as_str().expect("an id");
     let path = format!("/api/v1/orders/{id}/bank-transfer");
     server.post(&path, &token, json!({})).await.expect(200);
-    ann.open(&format!("/o/{id}"))
-        .await
-        .has("Pay online instead");
+    ann.open(&format!("/o/{id}")).await.has("Pay online instead");
     *server.gateway.is_unavailable.lock().expect("no panics") = true;
-    ann.open(&format!("/o/{id}"))
-        .await
-        .has_not("Pay online instead");
+    ann.open(&format!("/o/{id}")).await.has_not("Pay online instead");
 }
 
 in_both_placements!(a_clerk_sells_as_many_tickets_as_a_buyer_can_order);
@@ -458,17 +416,11 @@ async fn a_clerk_sells_as_many_tickets_as_a_buyer_can_order(placement: Placement
     let event = server.placed_event(change).await;
     let mut olga = organizer(&server, "olga").await;
     for (zone, total) in [("0", "€580"), ("1", "€290")] {
-        let page = olga
-            .open(&format!("/organizer/events/{event}/counter"))
-            .await;
+        let page = olga.open(&format!("/organizer/events/{event}/counter")).await;
         assert!(page.html.contains("<option value=\"30\">"));
-        let refused = olga
-            .press(&page, PROPOSE, &[("zone", zone), ("more", "31")])
-            .await;
+        let refused = olga.press(&page, PROPOSE, &[("zone", zone), ("more", "31")]).await;
         refused.has("Choose 1 to 30 tickets.");
-        let proposed = olga
-            .press(&page, PROPOSE, &[("zone", zone), ("more", "20")])
-            .await;
+        let proposed = olga.press(&page, PROPOSE, &[("zone", zone), ("more", "20")]).await;
         // Another number replaces the proposal.
         let proposed = olga
             .press(&proposed, PROPOSE, &[("more", "30"), ("count-1", "2")])

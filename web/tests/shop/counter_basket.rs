@@ -14,7 +14,8 @@ async fn event(server: &TestServer, name: &str, currency: &str) -> String {
         event["name"] = json!(name);
         event["currency"] = json!(currency);
         event["ticket_types"] = json!([{"name": "Full"}, {"name": "Reduced"}]);
-        event["sections"] = json!([{"name": "Stalls", "rows": 5, "seats_per_row": 8, "price": 6800, "type_prices": [3400]}]);
+        event["sections"] =
+            json!([{"name": "Stalls", "rows": 5, "seats_per_row": 8, "price": 6800, "type_prices": [3400]}]);
         event["about"] = json!({"changing_codes": true});
     };
     server.placed_event(change).await
@@ -58,10 +59,7 @@ async fn two_dates_are_paid_once_and_printed_together(placement: Placement) {
     let second = olga.click(&chosen, "Sell these seats").await;
     assert_eq!(second.values("name"), ["Tilda Berg"]);
     let proposed = olga.press(&second, PROPOSE, &[]).await;
-    assert!(
-        proposed.values("tender").is_empty(),
-        "no payment of one date"
-    );
+    assert!(proposed.values("tender").is_empty(), "no payment of one date");
     let basket = olga.press(&proposed, "Add to this sale", &[]).await;
     basket.has("Total €204");
 
@@ -90,16 +88,10 @@ async fn two_dates_are_paid_once_and_printed_together(placement: Placement) {
     let pdf = server.get(&file(&orders[1]), token).await;
     assert_eq!(pdf.status, 200);
     if let Some(text) = printed(&pdf.bytes) {
-        assert!(
-            text.contains("The Night Ferry") && text.contains("Medea"),
-            "{text}"
-        );
+        assert!(text.contains("The Night Ferry") && text.contains("Medea"), "{text}");
     }
     let too_many = file(&[orders[1].as_str(); 24].join(","));
-    server
-        .get(&too_many, token)
-        .await
-        .refused(400, "QUERY_INVALID");
+    server.get(&too_many, token).await.refused(400, "QUERY_INVALID");
 }
 
 #[tokio::test]
@@ -151,13 +143,9 @@ async fn after_a_failure_the_clerk_sees_what_was_paid_and_goes_on() {
     rest.has("Card terminal €102");
 
     let foreign = rest.values("remove").pop().expect("the order in dollars");
-    let next = olga
-        .press(&rest, "Finish without the unpaid dates", &[])
-        .await;
+    let next = olga.press(&rest, "Finish without the unpaid dates", &[]).await;
     assert_eq!(next.path, path);
-    let foreign = server
-        .get(&format!("/api/v1/orders/{foreign}"), &token)
-        .await;
+    let foreign = server.get(&format!("/api/v1/orders/{foreign}"), &token).await;
     assert_eq!(foreign.expect(200)["status"], "cancelled");
     let till = olga.open("/organizer/closings").await;
     till.has("€136");

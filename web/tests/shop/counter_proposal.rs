@@ -36,10 +36,7 @@ async fn only_the_proposed_seats_are_sold_and_a_sale_can_be_undone(placement: Pl
     let (mut olga, path) = counter(&server).await;
     let first = propose(&mut olga, &path).await;
     let other_till = propose(&mut olga, &path).await;
-    let (shown, others) = (
-        seats(&server, &first).await,
-        seats(&server, &other_till).await,
-    );
+    let (shown, others) = (seats(&server, &first).await, seats(&server, &other_till).await);
     assert!(shown.len() == 2 && shown.iter().all(|seat| !others.contains(seat)));
 
     let short = olga.press(&first, "Cash", &[("given", "100")]).await;
@@ -60,9 +57,7 @@ async fn only_the_proposed_seats_are_sold_and_a_sale_can_be_undone(placement: Pl
     let reduced = olga.press(&three, "Card", &[("count-1", "1")]).await;
     reduced.has(CHANGED);
     reduced.has("Total €170");
-    let none = olga
-        .press(&reduced, PROPOSE, &[("more", "9"), ("zone", "1")])
-        .await;
+    let none = olga.press(&reduced, PROPOSE, &[("more", "9"), ("zone", "1")]).await;
     none.has("Choose a price with enough tickets available.");
     let three = [("more", ""), ("count", "3"), STALLS[0]];
     let reduced = olga.press(&none, PROPOSE, &three).await;
@@ -91,13 +86,9 @@ async fn the_counter_takes_answers_promo_codes_and_credit(placement: Placement) 
     });
     let (mut olga, path) = counter_with(&server, about).await;
     let token = server.token("olga", "organizer").await;
-    let event = path
-        .replace("/organizer/", "/api/v1/")
-        .replace("/counter", "");
+    let event = path.replace("/organizer/", "/api/v1/").replace("/counter", "");
     let asked = server.get(&event, &token).await.expect(200);
-    let question = asked["about"]["questions"][0]["id"]
-        .as_str()
-        .expect("an id");
+    let question = asked["about"]["questions"][0]["id"].as_str().expect("an id");
     let field = format!("o.{question}");
     let (email, answer) = (("email", "ann@example.org"), (&*field, "24103"));
     let ann = server.sign_in(email.1).await;
@@ -112,9 +103,7 @@ async fn the_counter_takes_answers_promo_codes_and_credit(placement: Placement) 
     let sold = olga.press(&unanswered, "€136", &[answer]).await;
     let answers = server.get(&(order_path(&sold) + "/answers"), &ann).await;
     assert_eq!(answers.expect(200)["order"][question], "24103");
-    let in_office = olga
-        .open(&order_path(&sold).replace("/api/v1/", "/organizer/"))
-        .await;
+    let in_office = olga.open(&order_path(&sold).replace("/api/v1/", "/organizer/")).await;
     in_office.has("Answers entered.");
     in_office.has_not("Answers changed.");
 
@@ -122,41 +111,28 @@ async fn the_counter_takes_answers_promo_codes_and_credit(placement: Placement) 
     let back = json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 13_600}});
     server.post("/api/v1/returns", &ann, back).await.expect(202);
     let half = json!({"code": "HALF", "name": "Half", "discount": {"share": 5000}});
-    server
-        .post(&(event + "/vouchers"), &token, half)
-        .await
-        .expect(201);
+    server.post(&(event + "/vouchers"), &token, half).await.expect(201);
 
     let proposed = propose(&mut olga, &path).await;
-    let wrong = olga
-        .press(&proposed, "€136", &[("code", "HLAF"), answer])
-        .await;
+    let wrong = olga.press(&proposed, "€136", &[("code", "HLAF"), answer]).await;
     wrong.has("This promo code is not valid.");
     let cheaper = olga.press(&wrong, "Apply", &[("code", "half")]).await;
     cheaper.has("HALF: €68 off. Total €68");
     let covered = olga.enter(&cheaper, &[email, ("credit", "1")]).await;
     covered.has("HALF: €68 off. €68 paid with credit. Total €0");
-    let sold = olga
-        .press(&covered, "Nothing to pay: issue tickets", &[])
-        .await;
+    let sold = olga.press(&covered, "Nothing to pay: issue tickets", &[]).await;
     sold.has("Sold");
 
     // A sale whose customer has been admitted is not undone.
     let paid = order(&server, &sold).await;
     let ticket = paid["ticket_ids"][0].as_str().expect("an id");
-    let ticket = server
-        .get(&format!("/api/v1/tickets/{ticket}"), &ann)
-        .await
-        .expect(200);
+    let ticket = server.get(&format!("/api/v1/tickets/{ticket}"), &ann).await.expect(200);
     let scan = json!({
         "scan_id": "01890000-0000-7000-8000-000000000001", "code": ticket["code"],
         "at": catalogue::text::time(ledger::Timestamp(server.now_s() * 1_000)),
     });
     let scans = json!({"event_id": paid["event_id"], "door": "North", "scans": [scan]});
-    server
-        .post("/api/v1/gate/scans", &token, scans)
-        .await
-        .expect(200);
+    server.post("/api/v1/gate/scans", &token, scans).await.expect(200);
     olga.press(&sold, "Undo this sale", &[]).await;
     assert_eq!(order(&server, &sold).await["status"], "paid");
     let mails = server.get("/dev/mails", "").await.expect(200).to_string();
@@ -164,9 +140,7 @@ async fn the_counter_takes_answers_promo_codes_and_credit(placement: Placement) 
 
     // The rest of the credit pays a part, and returns when the sale is undone.
     let proposed = propose(&mut olga, &path).await;
-    let partly = olga
-        .enter(&proposed, &[email, answer, ("credit", "1")])
-        .await;
+    let partly = olga.enter(&proposed, &[email, answer, ("credit", "1")]).await;
     let sold = olga.press(&partly, "Card", &[]).await;
     let undone = olga.press(&sold, "Undo this sale", &[]).await;
     undone.has("Refund at the card terminal €68");

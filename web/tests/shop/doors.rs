@@ -21,9 +21,7 @@ async fn a_code_from_the_page_sets_up_one_phone() {
     let refused = olga.press(&page, "Show setup code", &[("door", " ")]).await;
     assert_eq!(refused.status, 422);
     refused.has("Enter a short name, such as Main door.");
-    let shown = olga
-        .press(&refused, "Show setup code", &[("door", "Yard <1>")])
-        .await;
+    let shown = olga.press(&refused, "Show setup code", &[("door", "Yard <1>")]).await;
     assert!(!shown.html.contains("<1>"));
     let (_, code) = shown.html.split_once("/gate#").expect("a link");
     let (code, _) = code.split_once('"').expect("its end");
@@ -79,10 +77,7 @@ async fn the_overview_has_running_events_and_the_contacts_at_other_nodes() {
     let token = &olga.cookies["usher_organizer"];
     let setup = server.post(&setups, token, json!({"door": "North"})).await;
     let device = json!({"setup_code": setup.expect(201)["setup_code"], "device": "ab".repeat(32)});
-    let phone = server
-        .post("/api/v1/gate/devices", "", device)
-        .await
-        .expect(201);
+    let phone = server.post("/api/v1/gate/devices", "", device).await.expect(201);
     let page = olga.open("/organizer/doors").await;
     page.has("Today Festival");
     page.has("North: No contact recorded Upcoming Later");
@@ -94,9 +89,7 @@ async fn the_overview_has_running_events_and_the_contacts_at_other_nodes() {
         other_node.get("/api/v1/gate/event", key).await.expect(200);
         wait_until_online(&mut olga).await;
         server.backend.advance(121_000);
-        olga.click(&page, "Festival")
-            .await
-            .has("North Offline Last contact:");
+        olga.click(&page, "Festival").await.has("North Offline Last contact:");
     }
 }
 

@@ -31,8 +31,7 @@ async fn play(server: &TestServer) -> String {
 
 async fn with_code(server: &TestServer, event: String) -> String {
     let olga = server.token("olga", "organizer").await;
-    let code =
-        json!({"name": "Spring", "code": "SPRING", "discount": {"share": 2000}, "tickets": 2});
+    let code = json!({"name": "Spring", "code": "SPRING", "discount": {"share": 2000}, "tickets": 2});
     let path = format!("/api/v1/events/{event}/vouchers");
     server.post(&path, &olga, code).await.expect(201);
     event
@@ -98,12 +97,8 @@ async fn assert_complete(browser: &mut Browser, checkout: &Page) {
     checkout.has(TOTAL);
     assert!(!checkout.html.contains("class=\"message\" role=\"alert\""));
     assert_eq!(names(checkout), ["Ada", "Ben"]);
-    let [reduced, full] =
-        ["Reduced", "Full"].map(|it| checkout.html.find(&format!("{it}\" selected")));
-    assert!(
-        reduced.is_some() && reduced < full,
-        "Ada has the reduced ticket"
-    );
+    let [reduced, full] = ["Reduced", "Full"].map(|it| checkout.html.find(&format!("{it}\" selected")));
+    assert!(reduced.is_some() && reduced < full, "Ada has the reduced ticket");
     assert_eq!(company(browser, checkout).await, ["Berg Boats"]);
 }
 
@@ -141,8 +136,7 @@ async fn the_checkout_names_what_no_longer_applies() {
     server.reserve(&event, &ben, wanted).await;
 
     let dearer = take(&mut ann, &event, &["A-1-1", "A-1-2"]).await;
-    dearer
-        .has("Your promo code SPRING no longer applies. The total is now €116 instead of €92.80.");
+    dearer.has("Your promo code SPRING no longer applies. The total is now €116 instead of €92.80.");
     let fewer = take(&mut ann, &event, &["A-1-2"]).await;
     fewer.has("Some names or answers that you entered do not fit these tickets");
     fewer.has_not("SPRING");
@@ -163,11 +157,7 @@ async fn entries_reach_no_other_person_and_do_not_survive_an_erasure() {
         sign_in(&server, &mut browser, email).await;
         let stored = || {
             let (.., people) = server.backend.copy();
-            Vec::from_iter(
-                people
-                    .answers_from(BuyerId(0))
-                    .map(|(person, it)| (person, it.clone())),
-            )
+            Vec::from_iter(people.answers_from(BuyerId(0)).map(|(person, it)| (person, it.clone())))
         };
         let before = stored();
         let checkout = take(&mut browser, &event, &["A-2-1", "A-2-2"]).await;
@@ -210,8 +200,7 @@ async fn a_form_that_is_sent_after_the_expiry_is_kept_or_its_loss_is_named() {
         let checkout = take(&mut ann, &event, &["A-1-1", "A-1-2"]).await;
         let over = type_and_press(&server, &mut ann, &checkout, "Pay €136", 601_000).await;
         let has_answers = |name: &String| name.starts_with("usher_answers");
-        ann.cookies
-            .retain(|name, _| is_in_time || !has_answers(name));
+        ann.cookies.retain(|name, _| is_in_time || !has_answers(name));
         let again = ann.press(&over, "Try the same seats", &[]).await;
         again.has("The total is now €92.80 instead of €136.");
         if is_in_time {
@@ -249,7 +238,8 @@ async fn the_largest_order_keeps_its_seats_at_the_sign_in_and_its_price_after_an
     let (letters, reduced) = (noise(4 * 64), "Schüler und Studierende");
     let sections = [0, 64, 128, 192].map(|at| &letters[at..at + 64]);
     let event = server.event(|event| {
-        let section = |name| json!({"name": name, "rows": 8, "seats_per_row": 10, "price": 2000, "type_prices": [1000]});
+        let section =
+            |name| json!({"name": name, "rows": 8, "seats_per_row": 10, "price": 2000, "type_prices": [1000]});
         event["sections"] = json!(sections.map(section));
         event["ticket_types"] = json!([{"name": "Full"}, {"name": reduced}]);
         event["max_per_order"] = json!(64);
@@ -265,9 +255,7 @@ async fn the_largest_order_keeps_its_seats_at_the_sign_in_and_its_price_after_an
     page.has(sections[3]);
     let address = [("email", "ann@example.org")];
     let page = ann.press(&page, "Send me a code", &address).await;
-    let page = ann
-        .press(&page, "Sign in", &[("code", &code(&server).await)])
-        .await;
+    let page = ann.press(&page, "Sign in", &[("code", &code(&server).await)]).await;
     let checkout = ann.press(&page, "Continue", &[]).await;
 
     let mut typed = vec![("type", reduced); 64];

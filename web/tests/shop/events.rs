@@ -43,10 +43,7 @@ async fn a_shop_with_no_event_one_or_a_few_fills_its_page() {
     one.has("Metropolis");
     one.has("Tuesday 12 February 2030, 20:00");
     let mut guest = Browser::new(shop(&server, None));
-    guest
-        .click(&one, "Choose seats")
-        .await
-        .has("How many tickets?");
+    guest.click(&one, "Choose seats").await.has("How many tickets?");
 
     event_on(&server, "2030-01-05", "Antigone").await;
     server.backend.advance(60_000);
@@ -78,10 +75,7 @@ async fn the_calendar_leads_to_the_events_of_a_day_and_has_their_signs() {
     let page = open(&server, "/?search=play").await;
     page.has("Cancelled");
     assert!(page.html.contains(link));
-    assert!(
-        !page.html.contains("class=\"lead "),
-        "what was found is equal"
-    );
+    assert!(!page.html.contains("class=\"lead "), "what was found is equal");
 }
 
 #[tokio::test]
@@ -102,9 +96,7 @@ async fn many_events_have_pages_and_months_to_jump_to() {
     let april = open(&server, "/?month=2030-04").await;
     assert_eq!(names(&april)[0], "Play 25");
     assert_eq!(names(&april).len(), 20);
-    open(&server, "/?month=2035-01")
-        .await
-        .has("No events match");
+    open(&server, "/?month=2035-01").await.has("No events match");
     for wrong in ["/?month=x", "/?month=2030-13", "/?month=-9999-01"] {
         assert_eq!(names(&open(&server, wrong).await).len(), 40, "{wrong}");
     }
@@ -131,12 +123,7 @@ async fn what_costs_nothing_is_called_free() {
     let partly = server.event(partly).await;
     for (language, label, word, range) in [
         ("en", "Hall Free", "free", "free, or up to €20"),
-        (
-            "de",
-            "Hall Kostenlos",
-            "kostenlos",
-            "kostenlos oder bis 20\u{a0}€",
-        ),
+        ("de", "Hall Kostenlos", "kostenlos", "kostenlos oder bis 20\u{a0}€"),
     ] {
         let mut guest = Browser::new(shop(&server, None));
         guest.language = language;

@@ -10,8 +10,7 @@ use crate::shop;
 async fn dates(server: &TestServer) -> [String; 2] {
     let hall = |event: &mut Value| {
         event["about"] = json!({"starts_at": "2999-01-01T19:00:00Z"});
-        event["sections"] =
-            json!([{"name": "Floor", "capacity": 90, "price": 900, "type_prices": [500]}]);
+        event["sections"] = json!([{"name": "Floor", "capacity": 90, "price": 900, "type_prices": [500]}]);
         event["ticket_types"] = json!([{"name": "Full price"}, {"name": "Reduced"}]);
     };
     let first = server.placed_event(hall).await;
@@ -35,8 +34,7 @@ async fn clerk(server: &TestServer) -> Browser {
 async fn a_group_that_is_too_large_to_move_is_told_the_limit_and_can_be_exchanged() {
     let server = TestServer::start().await;
     let [first, second] = dates(&server).await;
-    let class =
-        json!([{"ticket_type": "Reduced", "count": 38}, {"count": 2, "complimentary": true}]);
+    let class = json!([{"ticket_type": "Reduced", "count": 38}, {"count": 2, "complimentary": true}]);
     let order = reserve(&server, &first, class).await;
     let (id, cash) = (id(&order), json!({"method": "cash"}));
     let path = format!("/organizer/orders/{id}");
@@ -47,9 +45,7 @@ async fn a_group_that_is_too_large_to_move_is_told_the_limit_and_can_be_exchange
     let moving = format!("{path}/move?tickets={}", tickets.join(","));
     let seats = clerk.open(&moving).await;
     assert!(seats.html.contains(">40</option>"), "{}", seats.html);
-    let refused = clerk
-        .press(&seats, "Reserve seats", &[("standing-Floor", "40")])
-        .await;
+    let refused = clerk.press(&seats, "Reserve seats", &[("standing-Floor", "40")]).await;
     refused.has("An order can have 64 tickets");
     refused.has("Changes left for this order: 24.");
 
@@ -109,10 +105,7 @@ async fn a_debt_that_a_chargeback_has_covered_is_closed_without_a_payout() {
     const CLOSE: &str = "Close without a payout";
     let server = TestServer::start().await;
     let (mut clerk, owing) = disputed_debt(&server).await;
-    clerk
-        .press(&owing, CLOSE, &[("owed", "500")])
-        .await
-        .has(OWED);
+    clerk.press(&owing, CLOSE, &[("owed", "500")]).await.has(OWED);
     for _ in 0..2 {
         let closed = clerk.press(&owing, CLOSE, &[]).await;
         closed.has("The debt is closed.");

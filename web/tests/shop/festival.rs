@@ -65,10 +65,7 @@ fn assert_plain(page: &Page) {
 async fn buyers_see_each_price_before_they_get_it_and_extras_never_cost_them_their_tickets() {
     let server = TestServer::start().await;
     let event = festival(&server, |_| ()).await;
-    let (mut ann, mut ben) = (
-        signed_in(&server, "ann").await,
-        signed_in(&server, "ben").await,
-    );
+    let (mut ann, mut ben) = (signed_in(&server, "ann").await, signed_in(&server, "ben").await);
     let page = ann.open(&format!("/e/{event}")).await;
     for text in [
         "Daily 14:00 to 03:00.",
@@ -85,9 +82,7 @@ async fn buyers_see_each_price_before_they_get_it_and_extras_never_cost_them_the
     let why = "Only 4 left at €99. At this quantity, the price is €129 each.";
     assert!(page.html.contains(why), "the steppers know the next tier");
     assert_eq!(page.text().matches("Weekend").count(), 1);
-    let alone = ann
-        .press(&page, RESERVE, &[("standing-Camping", "1")])
-        .await;
+    let alone = ann.press(&page, RESERVE, &[("standing-Camping", "1")]).await;
     alone.has("This extra is only sold with a ticket.");
 
     // Both see the first tier, which has places for only one of the parties.
@@ -130,27 +125,18 @@ async fn buyers_see_each_price_before_they_get_it_and_extras_never_cost_them_the
     gone.has("2 × Weekend and Donation Reserved until");
     gone.has("This quantity is no longer available. Not reserved: 1 × Camping.");
     gone.has("Camping Reserved");
-    let bens_checkout = ben
-        .press(&gone, "Continue", &[("standing-Donation", "0")])
-        .await;
+    let bens_checkout = ben.press(&gone, "Continue", &[("standing-Donation", "0")]).await;
     bens_checkout.has("2 × Weekend");
     bens_checkout.has_not("Arrival");
     let held = ben.press(&bens_checkout, "Change order", &[]).await;
     let why = "Only 1 left at €99. At this quantity, the price is €129 each.";
-    assert!(
-        held.html.contains(why),
-        "fewer tickets get the cheaper tier"
-    );
+    assert!(held.html.contains(why), "fewer tickets get the cheaper tier");
 
     // A change starts from the whole order. Only the camping pitch has a question.
     let date = checkout.html.split("<input type=\"date\" name=\"").nth(1);
     let date = date.and_then(|it| it.split('"').next()).expect("a date");
-    let again = ann
-        .press(&checkout, "Change order", &[(date, "2040-07-05")])
-        .await;
-    let checkout = ann
-        .press(&again, RESERVE, &[("standing-Friday", "1")])
-        .await;
+    let again = ann.press(&checkout, "Change order", &[(date, "2040-07-05")]).await;
+    let checkout = ann.press(&again, RESERVE, &[("standing-Friday", "1")]).await;
     assert_eq!(checkout.text().matches("Arrival").count(), 1);
     assert!(
         checkout.html.contains("value=\"2040-07-05\""),
@@ -163,9 +149,7 @@ async fn buyers_see_each_price_before_they_get_it_and_extras_never_cost_them_the
     let bens_tickets = ben.press(&bens_checkout, "Pay €258", &[]).await;
     let later = ben.click(&bens_tickets, "Buy extras").await;
     later.has("Camping Sold out");
-    let parking = ben
-        .press(&later, "Continue", &[("standing-Parking", "1")])
-        .await;
+    let parking = ben.press(&later, "Continue", &[("standing-Parking", "1")]).await;
     parking.has_not("Change order");
     let parked = ben.press(&parking, "Pay €10", &[]).await;
     parked.has("Your order is confirmed");
@@ -186,10 +170,7 @@ async fn buyers_see_each_price_before_they_get_it_and_extras_never_cost_them_the
     let ids = giving_back.values("ticket");
     let is_camping = |id: &&String| {
         let rest = giving_back.html.split(&**id).nth(1).expect("a line");
-        rest.split("</label>")
-            .next()
-            .expect("its end")
-            .contains("Camping")
+        rest.split("</label>").next().expect("its end").contains("Camping")
     };
     let others: Vec<_> = ids
         .iter()
@@ -198,9 +179,7 @@ async fn buyers_see_each_price_before_they_get_it_and_extras_never_cost_them_the
         .collect();
     let chosen = ann.press(&giving_back, "Continue", &others).await;
     let button = chosen.html.split("value=\"return\">").nth(1);
-    let button = button
-        .and_then(|it| it.split('<').next())
-        .expect("a button");
+    let button = button.and_then(|it| it.split('<').next()).expect("a button");
     let refused = ann.press(&chosen, button, &[]).await;
     refused.has("Return your extras too.");
     assert_eq!(refused.values("ticket"), ids, "all can be chosen again");
@@ -234,11 +213,7 @@ async fn a_promo_code_opens_its_area_beside_the_waiting_room_and_seats_have_extr
     let checkout = ann.press(&list, RESERVE, &both).await;
     checkout.has("Total (incl. fees) €50");
     let extras = ann.press(&checkout, "Add or change extras", &[]).await;
-    assert!(
-        extras
-            .path
-            .starts_with(&format!("/e/{event}/extras?order="))
-    );
+    assert!(extras.path.starts_with(&format!("/e/{event}/extras?order=")));
 
     // A day that is sold has no pass, whatever is reserved on another day.
     let event = festival(&server, |it| it["days"][1]["capacity"] = json!(1)).await;
@@ -284,9 +259,7 @@ async fn a_promo_code_opens_its_area_beside_the_waiting_room_and_seats_have_extr
     let types = [("type", "Adult"), ("type", "Child")];
     let checkout = ann.press(&checkout, "Pay €80", &types).await;
     let extras = ann.click(&checkout, "Add or change extras").await;
-    let checkout = ann
-        .press(&extras, "Continue", &[("standing-Parking", "2")])
-        .await;
+    let checkout = ann.press(&extras, "Continue", &[("standing-Parking", "2")]).await;
     checkout.has("Total (incl. fees) €70");
     let types = ["Adult", "Child", "Adult", "Adult"].map(|name| ("type", name));
     let tickets = ann.press(&checkout, "Pay €70", &types).await;
@@ -306,10 +279,7 @@ async fn a_changed_order_keeps_the_latest_decision_about_its_promo_code() {
     let mut ann = Browser::new(shop(&server, None));
     let token = server.sign_in("ann@example.org").await;
     ann.cookies.insert("usher_session".to_owned(), token);
-    let (link, seats) = (
-        format!("/e/{event}/code?code=SMALL"),
-        format!("/e/{event}/seats"),
-    );
+    let (link, seats) = (format!("/e/{event}/code?code=SMALL"), format!("/e/{event}/seats"));
     ann.open(&link).await;
     let list = ann.open(&seats).await;
     let checkout = ann.press(&list, RESERVE, &[("standing-Friday", "2")]).await;
@@ -319,20 +289,14 @@ async fn a_changed_order_keeps_the_latest_decision_about_its_promo_code() {
     let ticked = crate::news::unticked_box(&checkout);
     let changes = [("news", &*ticked), ("pay_by", "transfer")];
     let checkout = ann.press(&checkout, "Remove", &changes).await;
-    assert!(
-        checkout.path.ends_with("?pay_by=transfer"),
-        "{}",
-        checkout.path
-    );
+    assert!(checkout.path.ends_with("?pay_by=transfer"), "{}", checkout.path);
     assert!(
         checkout
             .html
             .contains(&format!("{ticked}\" autocomplete=\"off\" checked"))
     );
     let list = ann.press(&checkout, "Change order", &[]).await;
-    let checkout = ann
-        .press(&list, RESERVE, &[("standing-Parking", "1")])
-        .await;
+    let checkout = ann.press(&list, RESERVE, &[("standing-Parking", "1")]).await;
     checkout.has("Total (incl. fees) €110");
 
     let checkout = ann.press(&checkout, "Apply", &[("code", "SMALL")]).await;
@@ -340,9 +304,7 @@ async fn a_changed_order_keeps_the_latest_decision_about_its_promo_code() {
     let list = ann.press(&checkout, "Change order", &typed).await;
     list.has("Promo code: BIGGER");
     list.has("€25");
-    let checkout = ann
-        .press(&list, RESERVE, &[("standing-Parking", "2")])
-        .await;
+    let checkout = ann.press(&list, RESERVE, &[("standing-Parking", "2")]).await;
     checkout.has("Total (incl. fees) €70");
 
     // A code that is entered later comes first, also if the quantities stay.
@@ -412,18 +374,11 @@ async fn a_selection_survives_another_tab_and_an_expired_reservation() {
 #[tokio::test]
 async fn quantities_return_for_a_day_and_a_sold_out_extra_is_named() {
     let server = TestServer::start().await;
-    let one_place =
-        json!({"name": "Locker", "kind": "extra", "capacity": 1, "tiers": [{"price": 500}]});
-    let event = festival(&server, |it| {
-        it["areas"].as_array_mut().expect("areas").push(one_place)
-    })
-    .await;
+    let one_place = json!({"name": "Locker", "kind": "extra", "capacity": 1, "tiers": [{"price": 500}]});
+    let event = festival(&server, |it| it["areas"].as_array_mut().expect("areas").push(one_place)).await;
     let path = format!("/e/{event}");
     let wanted = [("standing-Friday", "2"), ("standing-Locker", "1")];
-    let (mut ann, mut ben) = (
-        signed_in(&server, "ann").await,
-        signed_in(&server, "ben").await,
-    );
+    let (mut ann, mut ben) = (signed_in(&server, "ann").await, signed_in(&server, "ben").await);
     let page = ann.open(&path).await;
     let checkout = ann.press(&page, RESERVE, &wanted).await;
     ann.press(&checkout, "Cancel reservation", &[]).await;
@@ -470,9 +425,7 @@ async fn a_donation_has_no_tickets_to_show_while_the_list_of_tickets_lags() {
     let path = format!("/e/{}/seats", festival(&server, |_| ()).await);
     let mut ann = signed_in(&server, "ann").await;
     let list = ann.open(&path).await;
-    let checkout = ann
-        .press(&list, RESERVE, &[("standing-Donation", "2")])
-        .await;
+    let checkout = ann.press(&list, RESERVE, &[("standing-Donation", "2")]).await;
     ann.press(&checkout, "Pay €10", &[]).await;
     // The order is not listed yet either. Only this browser knows it, and shows it to no other person.
     ann.open("/my").await.has("Gala");
@@ -507,10 +460,7 @@ async fn the_checkout_names_each_type_beside_the_questions_for_it() {
     ];
     olga.press(&form, "Save", &size).await.has("Saved.");
     let form = olga.open(&path).await;
-    assert!(
-        form.html
-            .contains(r#"name="types_1_1" value="Child" checked"#)
-    );
+    assert!(form.html.contains(r#"name="types_1_1" value="Child" checked"#));
 
     let mut ann = signed_in(&server, "ann").await;
     let page = ann.open(&format!("/e/{event}")).await;
@@ -539,29 +489,21 @@ async fn names_at_the_counter_stay_with_their_tickets() {
     })
     .await;
     let mut olga = crate::organizer::organizer(&server, "olga").await;
-    let empty = olga
-        .open(&format!("/organizer/events/{event}/counter"))
-        .await;
+    let empty = olga.open(&format!("/organizer/events/{event}/counter")).await;
     let friday = olga.enter(&empty, &[("area-1-0", "2")]).await;
     let id = friday.html.split("name=\"a.0.").nth(1);
     let id = id.and_then(|it| it.split('"').next()).expect("a field");
     let fields = [0, 1, 2, 3].map(|at| format!("a.{at}.{id}"));
     let names = |page: &Page| Vec::from_iter(fields.iter().flat_map(|it| page.values(it)));
 
-    let typed = [
-        ("area-0-0", "1"),
-        (&*fields[0], "Ann"),
-        (&*fields[1], "Ben"),
-    ];
+    let typed = [("area-0-0", "1"), (&*fields[0], "Ann"), (&*fields[1], "Ben")];
     let with_pass = olga.enter(&friday, &typed).await;
     assert_eq!(names(&with_pass), ["", "Ann", "Ben"]);
     let too_many = olga
         .enter(&with_pass, &[("area-1-0", "13"), (&fields[0], "Cleo")])
         .await;
     assert!(too_many.values("order").is_empty());
-    let with_child = olga
-        .enter(&too_many, &[("area-1-0", "2"), ("area-0-1", "1")])
-        .await;
+    let with_child = olga.enter(&too_many, &[("area-1-0", "2"), ("area-0-1", "1")]).await;
     assert_eq!(names(&with_child), ["Cleo", "", "Ann", "Ben"]);
     let adult = [("area-0-0", "2"), ("area-0-1", "0"), (&*fields[1], "Dan")];
     let retyped = olga.enter(&with_child, &adult).await;
@@ -577,9 +519,7 @@ async fn many_tickets_are_grouped_by_day_and_only_unchosen_extras_are_folded() {
         let areas = it["areas"].as_array_mut().expect("areas");
         for number in 1..=6 {
             let tiers = json!([{"price": 1000}]);
-            areas.push(
-                json!({"name": format!("Stage {number}"), "days": ["Friday"], "tiers": tiers}),
-            );
+            areas.push(json!({"name": format!("Stage {number}"), "days": ["Friday"], "tiers": tiers}));
             areas.push(json!({"name": format!("Shirt {number}"), "kind": "extra", "capacity": 99, "tiers": tiers}));
         }
     };

@@ -13,8 +13,7 @@ const MOVE: &str = "Choose other seats";
 /// Opens the form of an area, or with an empty name that of a new one.
 async fn area(olga: &mut Browser, own: &str, kind: &str, name: &str) -> Page {
     let name = name.replace(' ', "%20");
-    olga.open(&format!("{own}/areas?kind={kind}&name={name}"))
-        .await
+    olga.open(&format!("{own}/areas?kind={kind}&name={name}")).await
 }
 
 /// Publishes the template with two early-bird passes, a child's ticket for Saturday, and a question for campers.
@@ -29,9 +28,7 @@ async fn publish(olga: &mut Browser) -> String {
     ];
     let prices = olga.enter(&new, &facts).await;
     let draft = prices.path.replace("/prices", "");
-    let list = olga
-        .enter(&prices, &[("type-1", "Kid"), ("adult-1", "1")])
-        .await;
+    let list = olga.enter(&prices, &[("type-1", "Kid"), ("adult-1", "1")]).await;
     list.has("Sunday 7 July 2030, 14:00 – Monday 8 July 2030, 04:00");
     list.has("Early bird €99 · limited to 500");
     list.has("Only with a ticket");
@@ -43,35 +40,24 @@ async fn publish(olga: &mut Browser) -> String {
     overlap.has("The day cannot start before the previous one ends.");
     assert!(overlap.html.contains("id=\"starts-1-wrong\""));
     let shorter = olga.press(&overlap, "Remove", &[("remove", "2")]).await;
-    let in_use = olga
-        .enter(&shorter, &[("ends-0", "2030-07-06T03:00")])
-        .await;
+    let in_use = olga.enter(&shorter, &[("ends-0", "2030-07-06T03:00")]).await;
     in_use.has("“Sunday ticket” is valid on this day.");
     olga.enter(&in_use, &[("capacity-1", "10")])
         .await
         .has("Valid on Friday, Sat, Sunday");
 
     let pass = area(olga, &draft, "ticket", "Weekend pass").await;
-    let more = olga
-        .press(&pass, "Add price tier", &[("quantity-0", "2")])
-        .await;
-    let endless = olga
-        .enter(&more, &[("tier-3", "Door"), ("price-3", "169")])
-        .await;
+    let more = olga.press(&pass, "Add price tier", &[("quantity-0", "2")]).await;
+    let endless = olga.enter(&more, &[("tier-3", "Door"), ("price-3", "169")]).await;
     endless.has("This tier would overlap the next one.");
     let list = olga.enter(&endless, &[("quantity-2", "5")]).await;
     list.has("Early bird €99 · limited to 2");
-    let until = area(olga, &draft, "ticket", "Weekend pass")
-        .await
-        .values("until-1");
+    let until = area(olga, &draft, "ticket", "Weekend pass").await.values("until-1");
     for (until, is_late) in [("2030-08-01T00:00", true), (&*until[0], false)] {
         let pass = area(olga, &draft, "ticket", "Weekend pass").await;
         let list = olga.enter(&pass, &[("until-1", until)]).await;
         let preview = olga.click(&list, "Next: preview").await;
-        assert_eq!(
-            preview.html.contains("nobody can buy the next one"),
-            is_late
-        );
+        assert_eq!(preview.html.contains("nobody can buy the next one"), is_late);
     }
     let saturday = area(olga, &draft, "ticket", "Saturday ticket").await;
     saturday.has("Kid optional");
@@ -97,10 +83,7 @@ async fn publish(olga: &mut Browser) -> String {
     let preview = olga.click(&list, "Next: preview").await;
     assert!(preview.html.contains("Up to 10,010 tickets can be sold."));
     assert!(!preview.html.contains(" costs ") && !preview.html.contains("first day is not"));
-    olga.publish(&preview)
-        .await
-        .path
-        .replace("/live?done=published", "")
+    olga.publish(&preview).await.path.replace("/live?done=published", "")
 }
 
 #[tokio::test]
@@ -131,10 +114,7 @@ async fn a_festival_is_set_up_from_the_template_and_changed_while_it_sells() {
         .html
         .split_once("type=\"date\" name=\"a.")
         .expect("a question for a date");
-    let field = proposed.html[start.len()..]
-        .split('"')
-        .nth(3)
-        .expect("its name");
+    let field = proposed.html[start.len()..].split('"').nth(3).expect("its name");
     assert_eq!(
         proposed.html.matches("name=\"a.").count(),
         1,
@@ -148,35 +128,17 @@ async fn a_festival_is_set_up_from_the_template_and_changed_while_it_sells() {
     let friday = olga.open(&format!("{own}/door-list?day=Friday")).await;
     friday.has("Check-in list: Friday");
     friday.has("Weekend pass");
-    assert_eq!(
-        friday.html.matches("class=\"box\"").count(),
-        3,
-        "the passes"
-    );
+    assert_eq!(friday.html.matches("class=\"box\"").count(), 3, "the passes");
     let saturday = olga.open(&format!("{own}/lists?day=Sat")).await;
-    assert!(
-        saturday
-            .html
-            .contains("list=attendees&#38;day=Sat&amp;format=xlsx")
-    );
-    for list in [
-        "door-list?",
-        "lists?",
-        "lists/file?list=attendees&format=xlsx&",
-    ] {
+    assert!(saturday.html.contains("list=attendees&#38;day=Sat&amp;format=xlsx"));
+    for list in ["door-list?", "lists?", "lists/file?list=attendees&format=xlsx&"] {
         let unknown = olga.open(&format!("{own}/{list}day=Monday")).await;
         unknown.has("has no such day");
         assert!(!unknown.html.contains("<table"), "{list}");
     }
-    olga.open(&format!("{own}/lists"))
-        .await
-        .has_not("has no such day");
+    olga.open(&format!("{own}/lists")).await.has_not("has no such day");
     let letters = olga.open(&format!("{own}/letters")).await;
-    let letter = [
-        ("subject", "Rain"),
-        ("text", "Bring boots."),
-        ("day", "Friday"),
-    ];
+    let letter = [("subject", "Rain"), ("text", "Bring boots."), ("day", "Friday")];
     let preview = olga.press(&letters, "Next: preview", &letter).await;
     assert_eq!(preview.values("day"), ["Friday"]);
     let renamed = [letter[0], letter[1], ("day", "Thursday")];
@@ -193,10 +155,7 @@ async fn a_festival_is_set_up_from_the_template_and_changed_while_it_sells() {
         live.has("4 of 10 6 available");
         live.has("4 today 4 in 7 days");
         live.has("* The same 6 tickets: these products share Sat.");
-        assert!(
-            live.html.contains("aria-label=\"Tickets sold: 1 "),
-            "{range}"
-        );
+        assert!(live.html.contains("aria-label=\"Tickets sold: 1 "), "{range}");
     }
 
     let token = server.token("olga", "organizer").await;
@@ -226,11 +185,7 @@ async fn a_festival_is_set_up_from_the_template_and_changed_while_it_sells() {
     let taken = olga
         .enter(
             &new,
-            &[
-                ("name", "Friday ticket"),
-                ("price-0", "0"),
-                ("audience", "box_office"),
-            ],
+            &[("name", "Friday ticket"), ("price-0", "0"), ("audience", "box_office")],
         )
         .await;
     taken.has("This name is taken.");
@@ -245,9 +200,7 @@ async fn a_festival_is_set_up_from_the_template_and_changed_while_it_sells() {
     olga.press(&list, "Close", &[("area", "Parking")])
         .await
         .has("Parking Closed");
-    olga.enter(&parking, &[("price-0", "20")])
-        .await
-        .has("Parking Closed");
+    olga.enter(&parking, &[("price-0", "20")]).await.has("Parking Closed");
 
     let order = format!("/organizer/orders/{}", sold.values("order")[0]);
     let order = olga.open(&order).await;
@@ -332,10 +285,7 @@ async fn a_seated_event_gets_an_extra_a_tier_and_a_type_for_one_category() {
 
     let new = area(&mut olga, &own, "extra", "").await;
     let list = olga
-        .enter(
-            &new,
-            &[("name", "Programme"), ("price-0", "4"), ("rate-area", "7")],
-        )
+        .enter(&new, &[("name", "Programme"), ("price-0", "4"), ("rate-area", "7")])
         .await;
     let floor = olga.click(&list, "Add tiers or days to Floor").await;
     let floor = olga.press(&floor, "Add price tier", &[]).await;
@@ -351,11 +301,7 @@ async fn a_seated_event_gets_an_extra_a_tier_and_a_type_for_one_category() {
 
     let counter = olga.open(&format!("{own}/counter")).await;
     let circle = olga
-        .press(
-            &counter,
-            crate::counter::PROPOSE,
-            &[("zone", "1"), ("area-0-0", "2")],
-        )
+        .press(&counter, crate::counter::PROPOSE, &[("zone", "1"), ("area-0-0", "2")])
         .await;
     circle.has("Total €93");
     assert!(
@@ -370,32 +316,20 @@ async fn a_seated_event_gets_an_extra_a_tier_and_a_type_for_one_category() {
     let seats_of = async |page: &Page| {
         let path = format!("/api/v1/orders/{}", page.values("order")[0]);
         let order = server.get(&path, &token).await.expect(200);
-        [0, 1].map(|at| {
-            order["seats"][at]["seat_id"]
-                .as_str()
-                .expect("a seat")
-                .to_owned()
-        })
+        [0, 1].map(|at| order["seats"][at]["seat_id"].as_str().expect("a seat").to_owned())
     };
     let proposed = seats_of(&behind).await;
     olga.press(&ahead, "Start over", &[]).await;
-    let stalls = olga
-        .enter(&behind, &[("area-0-0", "2"), ("count-1", "1")])
-        .await;
+    let stalls = olga.enter(&behind, &[("area-0-0", "2"), ("count-1", "1")]).await;
     assert_eq!(seats_of(&stalls).await, proposed);
-    olga.press(&stalls, "Card", &[])
-        .await
-        .has("Card terminal €96");
+    olga.press(&stalls, "Card", &[]).await.has("Card terminal €96");
 
     let edit = olga.open(&format!("{own}/ticket-types?edit=1")).await;
     let everywhere = olga
         .press(&edit, "Save", &[("excluded-1", ""), ("price-1", "12")])
         .await;
     everywhere.has("Stalls: €20; Circle: €12; Floor: €5");
-    let event = server
-        .get(&format!("/api/v1/events/{id}"), &token)
-        .await
-        .expect(200);
+    let event = server.get(&format!("/api/v1/events/{id}"), &token).await.expect(200);
     assert_eq!(event["areas"][0]["tax_rate"], json!({"rate": 700}));
     assert_eq!(
         (&event["counts"]["sold"], &event["counts"]["held"]),

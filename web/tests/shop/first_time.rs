@@ -23,11 +23,7 @@ async fn whoever_goes_back_from_found_seats_comes_back_to_them_and_to_their_high
         found.has("We found these seats for you");
         let back = ann.open(&path).await;
         assert!(back.html.contains("value=\"3\" selected"), "{}", back.html);
-        assert!(
-            back.html.contains("value=\"4250\" selected"),
-            "{}",
-            back.html
-        );
+        assert!(back.html.contains("value=\"4250\" selected"), "{}", back.html);
         let again = ann.click(&back, "Back to these seats").await;
         assert_eq!(again.path, found.path);
         again.has("We found these seats for you");
@@ -51,9 +47,7 @@ async fn without_a_picture_of_the_hall_the_payment_follows_the_found_seats_on_th
     found.has("Choose my own");
     found.has("Checkout");
     // The price belongs to the ticket types, and nothing is charged before the buyer has seen it.
-    let changed = ann
-        .press(&found, "Pay €100", &[("type", "Reduced"); 2])
-        .await;
+    let changed = ann.press(&found, "Pay €100", &[("type", "Reduced"); 2]).await;
     changed.has("The total has changed with your ticket types.");
     ann.press(&changed, "Pay €60", &[])
         .await
@@ -67,9 +61,7 @@ async fn the_event_says_who_may_have_a_companions_ticket() {
     let event = event_in_theatre(&server, |event| {
         event["ticket_types"] = types;
         let prices = event["prices"].as_object_mut().expect("an object");
-        prices
-            .values_mut()
-            .for_each(|price| *price = json!([5_000, 0]));
+        prices.values_mut().for_each(|price| *price = json!([5_000, 0]));
     });
     let event = event.await;
     let mut ann = signed_in(&server, "ann").await;
@@ -86,10 +78,7 @@ async fn the_opening_can_be_put_into_a_calendar() {
     let mut event = test_server::server::example();
     event["opens_at"] = json!("2030-01-10T09:00:00Z");
     event["queue"] = json!({"admit_per_minute": 60});
-    let created = server
-        .post("/api/v1/events", &olga, event)
-        .await
-        .expect(201);
+    let created = server.post("/api/v1/events", &olga, event).await.expect(201);
     let event = created["event_id"].as_str().expect("an id");
     let mut ann = signed_in(&server, "ann").await;
     let page = ann.open(&format!("/e/{event}")).await;
@@ -98,15 +87,7 @@ async fn the_opening_can_be_put_into_a_calendar() {
     for page in [page, room] {
         let file = ann.click(&page, "Add to calendar").await;
         assert_eq!(file.header("content-type"), "text/calendar; charset=utf-8");
-        assert!(
-            file.html.contains("DTSTART:20300110T090000Z\r\n"),
-            "{}",
-            file.html
-        );
-        assert!(
-            file.html.contains("SUMMARY:Tickets on sale: Gala\r\n"),
-            "{}",
-            file.html
-        );
+        assert!(file.html.contains("DTSTART:20300110T090000Z\r\n"), "{}", file.html);
+        assert!(file.html.contains("SUMMARY:Tickets on sale: Gala\r\n"), "{}", file.html);
     }
 }

@@ -9,10 +9,7 @@ use test_server::TestServer;
 use crate::header_sizes::paths;
 use crate::shop;
 
-const FILE: &str = concat!(
-    env!("CARGO_MANIFEST_DIR"),
-    "/../cli/tests/growth/requests.json"
-);
+const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../cli/tests/growth/requests.json");
 
 /// Names of routes and paths of pages. A word after one makes a variant.
 #[derive(Deserialize)]

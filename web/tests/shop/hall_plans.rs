@@ -85,10 +85,7 @@ fn plans_go_through_the_editor_without_a_loss() {
         let (before, after) = (places(chart), places(&edited));
         let lost: Vec<&String> = before.difference(&after).take(5).collect();
         let new: Vec<&String> = after.difference(&before).take(5).collect();
-        assert!(
-            lost.is_empty() && new.is_empty(),
-            "{name}: {lost:#?} {new:#?}"
-        );
+        assert!(lost.is_empty() && new.is_empty(), "{name}: {lost:#?} {new:#?}");
         assert_eq!(edited.marks, chart.marks, "{name}");
         assert_eq!(edited.categories, chart.categories, "{name}");
     }
@@ -104,8 +101,5 @@ fn the_model_of_the_editor_passes_its_tests() {
     let told = told.expect("node runs");
     let text = String::from_utf8_lossy(&told.stdout);
     assert!(told.status.success(), "{text}");
-    assert!(
-        text.contains("# fail 0") || text.contains("ℹ fail 0"),
-        "{text}"
-    );
+    assert!(text.contains("# fail 0") || text.contains("ℹ fail 0"), "{text}");
 }

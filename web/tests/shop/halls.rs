@@ -22,9 +22,7 @@ async fn a_village_hall_is_described_without_scripts() {
     halls.has("Nothing here yet.");
     let draw = olga.click(&halls, "Draw a hall").await;
     let wrong = [("seats_0", "many")];
-    let refused = olga
-        .press(&draw, "Preview", &[&ROWS[..3], &wrong[..]].concat())
-        .await;
+    let refused = olga.press(&draw, "Preview", &[&ROWS[..3], &wrong[..]].concat()).await;
     assert_eq!(refused.status, 422);
     refused.has("Enter a number from 1 to 500.");
     assert_eq!(refused.values("from_0"), ["A"], "nothing is lost");
@@ -33,21 +31,12 @@ async fn a_village_hall_is_described_without_scripts() {
     let more = olga.press(&looked, "More rows", &[]).await;
     let back = [("from_1", "D"), ("seats_1", "11"), ("category_1", "Back")];
     let saved = olga.press(&more, "Save the hall", &back).await;
-    assert!(
-        saved.path.starts_with("/organizer/halls?saved="),
-        "{}",
-        saved.path
-    );
+    assert!(saved.path.starts_with("/organizer/halls?saved="), "{}", saved.path);
     saved.has("The hall is saved.");
     saved.has("Barn & byre");
 
     let event = olga.click(&saved, "Create event").await;
-    let chosen = event
-        .path
-        .split(['=', '&'])
-        .nth(1)
-        .expect("an id")
-        .to_owned();
+    let chosen = event.path.split(['=', '&']).nth(1).expect("an id").to_owned();
     let checked = format!("value=\"{chosen}\" checked");
     assert!(event.html.contains(&checked), "{}", event.html);
     // Others have halls of their own, and are not offered this one.
@@ -108,9 +97,7 @@ async fn the_editor_learns_what_is_wrong() {
     let mut ask = async |path: &str, plan: &Value| {
         page.path = path.to_owned();
         let plan = plan.to_string();
-        let answer = olga
-            .upload(&page, &[], ("plan.json", plan.as_bytes()))
-            .await;
+        let answer = olga.upload(&page, &[], ("plan.json", plan.as_bytes())).await;
         serde_json::from_str::<Value>(&answer.html).expect("JSON")
     };
     let row = |numbers: Value| {
@@ -124,10 +111,7 @@ async fn the_editor_learns_what_is_wrong() {
         let verdict = ask(path, &twice).await;
         let fault = &verdict["faults"][0];
         assert_eq!(fault["place"], "Hall, Row G, Seat 6");
-        assert_eq!(
-            (&fault["seat"], &fault["is_twice"]),
-            (&"6".into(), &true.into())
-        );
+        assert_eq!((&fault["seat"], &fault["is_twice"]), (&"6".into(), &true.into()));
         assert!(verdict["next"].is_null());
     }
     let right = row(serde_json::json!(["5", "6"]));

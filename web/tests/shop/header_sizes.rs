@@ -33,13 +33,7 @@ pub fn paths(router: &axum::Router) -> Vec<String> {
 
 fn with_parameters(path: &str, id: &str) -> String {
     let segments = path.split('/');
-    let segments = segments.map(|segment| {
-        if segment.starts_with('{') {
-            id
-        } else {
-            segment
-        }
-    });
+    let segments = segments.map(|segment| if segment.starts_with('{') { id } else { segment });
     segments.collect::<Vec<_>>().join("/")
 }
 
@@ -58,9 +52,7 @@ async fn long_input_makes_no_large_headers_on_any_route_or_page() {
     let inputs = [
         format!("return_to=/{}", "%26".repeat(990)),
         format!("language=en&name={}", noise(2_100)),
-        FIELDS
-            .map(|field| format!("{field}=/{}", "a".repeat(4_200)))
-            .join("&"),
+        FIELDS.map(|field| format!("{field}=/{}", "a".repeat(4_200))).join("&"),
     ];
     let long_header = "x-a,".repeat(2_000);
     let mut visitors = [

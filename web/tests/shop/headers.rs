@@ -45,12 +45,8 @@ async fn names_cannot_become_markup() {
     let event = server.event(change).await;
     let mut ann = signed_in(&server, "ann").await;
     let mut pages = vec![ann.open("/").await, ann.open(&format!("/e/{event}")).await];
-    let seats = ann
-        .open(&format!("/e/{event}/seats?section=%3Cscript%3E"))
-        .await;
-    let found = ann
-        .press(&seats, "Find best seats", &[("count", "1")])
-        .await;
+    let seats = ann.open(&format!("/e/{event}/seats?section=%3Cscript%3E")).await;
+    let found = ann.press(&seats, "Find best seats", &[("count", "1")]).await;
     let checkout = ann.click(&found, "Keep these seats").await;
     let tickets = ann.press(&checkout, "Pay €90", &[]).await;
     let mut guest = Browser::new(shop(&server, None));
@@ -77,25 +73,17 @@ async fn pages_load_files_of_this_shop_only_and_browsers_keep_them() {
     let mut guest = Browser::new(shop(&server, Some("https://shop.example")));
     let page = guest.open("/").await;
     let policy = page.header("content-security-policy");
-    assert!(
-        policy.starts_with("default-src 'none'; script-src 'self'") && !policy.contains("unsafe")
-    );
+    assert!(policy.starts_with("default-src 'none'; script-src 'self'") && !policy.contains("unsafe"));
     assert_eq!(page.header("x-content-type-options"), "nosniff");
     assert_eq!(page.header("referrer-policy"), "same-origin");
     assert_eq!(page.header("strict-transport-security"), "max-age=31536000");
-    let addresses = page
-        .html
-        .split('"')
-        .filter(|text| text.starts_with("/assets/"));
+    let addresses = page.html.split('"').filter(|text| text.starts_with("/assets/"));
     let addresses: Vec<String> = addresses.map(str::to_owned).collect();
     assert!(addresses.len() >= 3);
     for address in addresses {
         let file = guest.open(&address).await;
         assert_eq!(file.status, 200, "{address}");
-        assert_eq!(
-            file.header("cache-control"),
-            "public, max-age=31536000, immutable"
-        );
+        assert_eq!(file.header("cache-control"), "public, max-age=31536000, immutable");
         // A page of another release gets today's file, and nothing remembers it.
         let (_, name) = address.rsplit_once('/').expect("a name");
         let other = guest.open(&format!("/assets/0000/{name}")).await;
@@ -128,9 +116,7 @@ async fn redirects_stay_on_this_site() {
     let mut ann = signed_in(&server, "ann").await;
     let page = ann.open("/").await;
     for foreign in ["//evil.example", "https://evil.example", "/\\evil.example"] {
-        let answer = ann
-            .press_once(&page, "Deutsch", &[("return_to", foreign)])
-            .await;
+        let answer = ann.press_once(&page, "Deutsch", &[("return_to", foreign)]).await;
         assert_eq!(answer.header("location"), "/");
         let encoded: String = form_urlencoded::byte_serialize(foreign.as_bytes()).collect();
         let answer = ann.open(&format!("/signin?return_to={encoded}")).await;
@@ -145,20 +131,12 @@ async fn unknown_paths_get_a_page_and_those_of_the_api_a_problem() {
     for path in ["/nothing", "/e/nothing", "/e/x%2F..%2Fqueue", "/o/1/2"] {
         let page = guest.open(path).await;
         assert_eq!(page.status, 404, "{path}");
-        assert_eq!(
-            page.header("content-type"),
-            "text/html; charset=utf-8",
-            "{path}"
-        );
+        assert_eq!(page.header("content-type"), "text/html; charset=utf-8", "{path}");
     }
     for path in ["/api/v1/nothing", "/api/", "/webhooks/nothing"] {
         let answer = guest.open(path).await;
         assert_eq!(answer.status, 404, "{path}");
-        assert_eq!(
-            answer.header("content-type"),
-            "application/problem+json",
-            "{path}"
-        );
+        assert_eq!(answer.header("content-type"), "application/problem+json", "{path}");
     }
 }
 
@@ -194,13 +172,8 @@ async fn a_provider_can_answer_with_a_form() {
         .header("origin", "https://appleid.apple.com")
         .header("sec-fetch-site", "cross-site")
         .header("content-type", "application/x-www-form-urlencoded")
-        .body(Body::from(
-            "state=a%2Bb&code=c%20d&user=%7B%22name%22%3A%7B%7D%7D",
-        ));
+        .body(Body::from("state=a%2Bb&code=c%20d&user=%7B%22name%22%3A%7B%7D%7D"));
     let answer = guest.send(path, request.expect("a request")).await;
     let target = format!("{path}?state=a%2Bb&code=c+d&error=");
-    assert_eq!(
-        (answer.status.as_u16(), answer.header("location")),
-        (303, &*target)
-    );
+    assert_eq!((answer.status.as_u16(), answer.header("location")), (303, &*target));
 }

@@ -11,12 +11,8 @@ async fn a_buyer_names_the_people_who_come() {
     let event = theatre(&server).await;
     let mut organizer = Browser::new(shop(&server, None));
     let token = server.token("olga", "organizer").await;
-    organizer
-        .cookies
-        .insert("usher_organizer".to_owned(), token);
-    let page = organizer
-        .open(&format!("/organizer/events/{event}/questions"))
-        .await;
+    organizer.cookies.insert("usher_organizer".to_owned(), token);
+    let page = organizer.open(&format!("/organizer/events/{event}/questions")).await;
     let more = [
         ("names", "needed"),
         ("text_0", "Which meal?"),
@@ -34,13 +30,8 @@ async fn a_buyer_names_the_people_who_come() {
     let page = organizer.press(&refused, "Add question", &consent).await;
     let once = [("text_2", "Phone"), ("per_order_2", "1")];
     let saved = organizer.press(&page, "Save", &once).await;
-    assert_eq!(
-        saved.path,
-        format!("/organizer/events/{event}/questions?done=saved")
-    );
-    let page = organizer
-        .open(&format!("/organizer/events/{event}/questions"))
-        .await;
+    assert_eq!(saved.path, format!("/organizer/events/{event}/questions?done=saved"));
+    let page = organizer.open(&format!("/organizer/events/{event}/questions")).await;
     page.has("Fish Nuts");
 
     let mut ann = signed_in(&server, "ann").await;
@@ -79,9 +70,7 @@ async fn a_buyer_names_the_people_who_come() {
     changed.has("Saved.");
     let refused = ann.press(&changed, "Save", &[(&second, "")]).await;
     refused.has("Some details are missing.");
-    ann.click(&refused, "Back to your tickets")
-        .await
-        .has("Cleo");
+    ann.click(&refused, "Back to your tickets").await.has("Cleo");
 
     // The clerk's form is older than the buyer's change.
     let form = organizer.press(&form, "Save", &[(&phone, "556")]).await;

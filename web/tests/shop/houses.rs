@@ -27,21 +27,14 @@ async fn buyers_see_the_name_the_colour_and_the_imprint_of_the_house() {
         ("name", "Harbour <b>Stage</b>"),
         ("own_colour", "1"),
         ("colour", "#1b5e7a"),
-        (
-            "imprint",
-            "Harbour Stage Ltd\r\n\r\n<script>alert(1)</script> Quay 4",
-        ),
+        ("imprint", "Harbour Stage Ltd\r\n\r\n<script>alert(1)</script> Quay 4"),
         ("terms", "theatre"),
         ("reply_to", "office"),
     ];
     let refused = save(&mut olga, &page, &fields).await;
     assert_eq!(refused.status, 422);
     refused.has("Enter a text of several words, or a link starting with https://.");
-    assert_eq!(
-        refused.values("name"),
-        ["Harbour <b>Stage</b>"],
-        "nothing is lost"
-    );
+    assert_eq!(refused.values("name"), ["Harbour <b>Stage</b>"], "nothing is lost");
     assert_eq!(refused.values("colour"), ["#1b5e7a"]);
     buyer.open(&path).await.has_not("Harbour");
     let terms = ("terms", "https://stage.example/terms");
@@ -56,19 +49,12 @@ async fn buyers_see_the_name_the_colour_and_the_imprint_of_the_house() {
     assert_eq!(back.values("sender"), ["Harbour Stage"]);
 
     let shown = buyer.open(&path).await;
-    assert!(
-        shown
-            .html
-            .contains("Harbour &#60;b&#62;Stage&#60;/b&#62;</a>")
-    );
+    assert!(shown.html.contains("Harbour &#60;b&#62;Stage&#60;/b&#62;</a>"));
     assert!(shown.html.contains("href=\"https://stage.example/terms\""));
     let css = "/assets/colour/1b5e7a.css";
     assert!(shown.html.contains(css));
     let css = buyer.open(css).await;
-    assert_eq!(
-        css.html,
-        ":root { --accent: #1b5e7a; --on-accent: #ffffff; }\n"
-    );
+    assert_eq!(css.html, ":root { --accent: #1b5e7a; --on-accent: #ffffff; }\n");
     assert!(css.header("cache-control").contains("immutable"));
     for wrong in ["red", "1B5E7A", "1be", "1b5e7a%3B"] {
         let answer = buyer.open(&format!("/assets/colour/{wrong}.css")).await;
@@ -76,10 +62,7 @@ async fn buyers_see_the_name_the_colour_and_the_imprint_of_the_house() {
     }
     let imprint = buyer.click(&shown, "Legal notice").await;
     assert!(imprint.path.starts_with("/imprint?organizer="));
-    buyer
-        .open(&format!("{path}/imprint"))
-        .await
-        .has("Harbour Stage Ltd");
+    buyer.open(&format!("{path}/imprint")).await.has("Harbour Stage Ltd");
     imprint.has("Harbour Stage Ltd");
     assert!(imprint.html.contains("&#60;script&#62;alert(1)"));
     // The list of all events is the shop's.
@@ -92,21 +75,12 @@ async fn of_two_people_who_change_a_house_the_second_is_told() {
     let mut olga = organizer(&server, "olga").await;
     let page = olga.open("/organizer/house").await;
     let mut other = organizer(&server, "olga").await;
-    save(&mut other, &page, &[("name", "Old Theatre")])
-        .await
-        .has("Saved.");
-    let told = save(
-        &mut olga,
-        &page,
-        &[("name", "New Theatre"), ("contact", "a@b.example")],
-    )
-    .await;
+    save(&mut other, &page, &[("name", "Old Theatre")]).await.has("Saved.");
+    let told = save(&mut olga, &page, &[("name", "New Theatre"), ("contact", "a@b.example")]).await;
     assert_eq!(told.status, 409);
     told.has("Someone else has changed this");
     assert_eq!(told.values("name"), ["New Theatre", "Old Theatre"]);
-    save(&mut olga, &told, &[("name", "New Theatre")])
-        .await
-        .has("Saved.");
+    save(&mut olga, &told, &[("name", "New Theatre")]).await.has("Saved.");
     let page = other.open("/organizer/house").await;
     assert_eq!(page.values("name"), ["New Theatre"]);
 }
@@ -128,9 +102,7 @@ async fn people_are_invited_get_another_task_and_are_removed() {
     let right = [("email", "bob@example.org")];
     let people = olga.press(&refused, "Invite", &right).await;
     people.has("bob@example.org can sign in now and will get an invitation by email.");
-    let again = olga
-        .press(&people, "Invite", &[right[0], ("role", "sale")])
-        .await;
+    let again = olga.press(&people, "Invite", &[right[0], ("role", "sale")]).await;
     again.has("This person is already on the team.");
 
     // Bob is no organizer, but works for the theatre.
@@ -150,11 +122,7 @@ async fn people_are_invited_get_another_task_and_are_removed() {
     let refused = bob.open("/organizer/house/people").await;
     assert_eq!(refused.status, 403);
     refused.has("Your role does not allow this.");
-    for path in [
-        "/organizer/new",
-        "/organizer/money",
-        "/organizer/money/file?format=en",
-    ] {
+    for path in ["/organizer/new", "/organizer/money", "/organizer/money/file?format=en"] {
         assert_eq!(bob.open(path).await.status, 403, "{path}");
     }
 
@@ -176,9 +144,7 @@ async fn people_are_invited_get_another_task_and_are_removed() {
     let choice = olga.click(&people, "Choose events</a>").await;
     let choice = save(&mut olga, &choice, &[("scope", "some")]).await;
     choice.has("Select 1 to 100 of your events.");
-    save(&mut olga, &choice, &[("event", &gala)])
-        .await
-        .has("Only: Gala");
+    save(&mut olga, &choice, &[("event", &gala)]).await.has("Only: Gala");
     let events = bob.open("/organizer").await;
     events.has("Gala");
     events.has_not("The Night Ferry");

@@ -19,14 +19,9 @@ async fn a_ticket_list_is_imported_only_as_it_was_previewed() {
     let attendance = format!("/api/v1/events/{event}/attendance");
     let valid = async || server.get(&attendance, &token).await.expect(200)["tickets"].clone();
     let mut olga = Browser::new(shop(&server, None));
-    olga.cookies
-        .insert("usher_organizer".to_owned(), token.clone());
-    let page = olga
-        .open(&format!("/organizer/events/{event}/import"))
-        .await;
-    olga.press(&page, "Show preview", &[])
-        .await
-        .has("Choose a file.");
+    olga.cookies.insert("usher_organizer".to_owned(), token.clone());
+    let page = olga.open(&format!("/organizer/events/{event}/import")).await;
+    olga.press(&page, "Show preview", &[]).await.has("Choose a file.");
     let damaged = olga.upload(&page, &[], ("old.xlsx", b"PK\x03\x04")).await;
     damaged.has("The workbook cannot be read");
 
@@ -47,10 +42,7 @@ async fn a_ticket_list_is_imported_only_as_it_was_previewed() {
     let asked = olga
         .press(&asked, "Update preview", &[("column-2", "column:2:status")])
         .await;
-    let answers = [
-        ("status-2-0", "valid:2:metropolis"),
-        ("status-2-1", "void:2:nosferatu"),
-    ];
+    let answers = [("status-2-0", "valid:2:metropolis"), ("status-2-1", "void:2:nosferatu")];
     let asked = olga.press(&asked, "Update preview", &answers).await;
     olga.press(&asked, "Update preview", &[accept])
         .await
@@ -79,13 +71,9 @@ async fn a_ticket_list_is_imported_only_as_it_was_previewed() {
     page.has("Imported: 2 valid, 1 void.");
     server.backend.advance(10_000);
     assert_eq!(valid().await, 2);
-    let newer = olga
-        .upload(&page, &[], ("new.csv", b"Barcode\nV-1\n"))
-        .await;
+    let newer = olga.upload(&page, &[], ("new.csv", b"Barcode\nV-1\n")).await;
     newer.has("This list lacks tickets of an earlier import: V-2.");
-    let newer = olga
-        .press(&newer, "Update preview", &[("void_missing", "true")])
-        .await;
+    let newer = olga.press(&newer, "Update preview", &[("void_missing", "true")]).await;
     let page = olga.press(&newer, "Import tickets", &[]).await;
     server.backend.advance(10_000);
     assert_eq!(valid().await, 1);
@@ -110,9 +98,7 @@ async fn a_form_with_a_file_is_not_read_without_the_right() {
         ("/organizer/halls/check", &*buyer, 403),
         (&*of_event, &*stranger, 404),
     ] {
-        let unread = stream::poll_fn(|_| -> Poll<Option<Result<Vec<u8>, Infallible>>> {
-            panic!("the body is read")
-        });
+        let unread = stream::poll_fn(|_| -> Poll<Option<Result<Vec<u8>, Infallible>>> { panic!("the body is read") });
         let request = Request::post(path)
             .header("sec-fetch-site", "same-origin")
             .header("cookie", format!("usher_organizer={token}"))

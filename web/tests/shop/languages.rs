@@ -52,9 +52,7 @@ async fn prices_have_the_separators_of_the_buyers_region() {
     // A language that is chosen in the footer has the browser's region too, and emails follow it.
     let ann = server.sign_in("ann@example.org").await;
     browser.language = "en, es-MX;q=0.5";
-    browser
-        .cookies
-        .insert("usher_session".to_owned(), ann.clone());
+    browser.cookies.insert("usher_session".to_owned(), ann.clone());
     let english = browser.open(&path).await;
     let spanish = browser.press(&english, "Español", &[]).await;
     spanish.has("1,500.50 MXN");

@@ -30,26 +30,16 @@ impl LatestOrder {
 }
 
 impl History for LatestOrder {
-    fn orders_of(
-        &self,
-        buyer: BuyerId,
-        page: PageRequest<OrderId>,
-    ) -> Result<Listing<OrderLine>, HistoryError> {
+    fn orders_of(&self, buyer: BuyerId, page: PageRequest<OrderId>) -> Result<Listing<OrderLine>, HistoryError> {
         let known = *self.0.lock().expect("a lock");
-        let listed = known.filter(|(own, line)| {
-            buyer == *own && page.after.is_none_or(|after| line.order > after)
-        });
+        let listed = known.filter(|(own, line)| buyer == *own && page.after.is_none_or(|after| line.order > after));
         Ok(Listing {
             lines: listed.into_iter().map(|(_, line)| line).collect(),
             complete: true,
         })
     }
 
-    fn tickets_of(
-        &self,
-        _: BuyerId,
-        _: PageRequest<TicketId>,
-    ) -> Result<Listing<Ticket>, HistoryError> {
+    fn tickets_of(&self, _: BuyerId, _: PageRequest<TicketId>) -> Result<Listing<Ticket>, HistoryError> {
         Ok(Listing {
             lines: Vec::new(),
             complete: true,

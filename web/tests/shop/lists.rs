@@ -23,17 +23,13 @@ async fn an_organizer_sees_saves_and_prints_lists() {
     let lists = olga.tab(&page, &["Guests"]).await;
     lists.has("4 rows");
     lists.has("Stalls");
-    let orders = olga
-        .open(&format!("/organizer/events/{event}/lists?list=orders"))
-        .await;
+    let orders = olga.open(&format!("/organizer/events/{event}/lists?list=orders")).await;
     orders.has("2 rows");
     orders.has("272.00");
 
     // The filter is remembered for the next time, and what somebody was looked for by is not.
     let path = format!("/organizer/events/{event}/lists");
-    let filtered = olga
-        .open(&format!("{path}?list=sales&block=Circle&text=ann"))
-        .await;
+    let filtered = olga.open(&format!("{path}?list=sales&block=Circle&text=ann")).await;
     filtered.has("0 rows");
     let again = olga.open(&path).await;
     again.has("0 rows");
@@ -46,9 +42,7 @@ async fn an_organizer_sees_saves_and_prints_lists() {
     wrong.has("Enter a date such as 2027-03-05.");
     assert_eq!(wrong.values("from"), ["soon"]);
 
-    let file = olga
-        .open(&format!("{path}/file?list=orders&format=de"))
-        .await;
+    let file = olga.open(&format!("{path}/file?list=orders&format=de")).await;
     assert_eq!(file.header("content-type"), "text/csv; charset=utf-8");
     assert_eq!(file.header("cache-control"), "no-store");
     assert!(file.html.contains(";272,00;"), "{}", file.html);
@@ -60,15 +54,8 @@ async fn an_organizer_sees_saves_and_prints_lists() {
     door.has("Stalls");
 
     let mut otto = organizer(&server, "otto").await;
-    for page in [
-        "lists",
-        "lists/file?list=orders&format=xlsx",
-        "door-list",
-        "letters",
-    ] {
-        let page = otto
-            .open(&format!("/organizer/events/{event}/{page}"))
-            .await;
+    for page in ["lists", "lists/file?list=orders&format=xlsx", "door-list", "letters"] {
+        let page = otto.open(&format!("/organizer/events/{event}/{page}")).await;
         assert_eq!(page.status, 404, "{}", page.path);
     }
 }
@@ -83,12 +70,8 @@ async fn an_organizer_looks_a_letter_over_before_it_is_sent() {
     ann.buy(&event).await;
 
     let mut olga = organizer(&server, "olga").await;
-    let page = olga
-        .open(&format!("/organizer/events/{event}/letters"))
-        .await;
-    let wrong = olga
-        .press(&page, "Next: preview", &[("text", "Bring a <coat>.")])
-        .await;
+    let page = olga.open(&format!("/organizer/events/{event}/letters")).await;
+    let wrong = olga.press(&page, "Next: preview", &[("text", "Bring a <coat>.")]).await;
     assert_eq!(wrong.status, 422);
     wrong.has("Enter one line of at most 200 characters.");
     let subject = [("subject", "It is cold")];
@@ -102,9 +85,7 @@ async fn an_organizer_looks_a_letter_over_before_it_is_sent() {
     sent.has("0 of 1 sent");
     // A second click, or the back button.
     olga.press(&preview, "Send now", &[]).await;
-    let page = olga
-        .open(&format!("/organizer/events/{event}/letters"))
-        .await;
+    let page = olga.open(&format!("/organizer/events/{event}/letters")).await;
     assert_eq!(page.text().matches("It is cold").count(), 1);
     let other = [("subject", "It is warm")];
     let refused = olga.press(&preview, "Send now", &other).await;

@@ -40,11 +40,8 @@ async fn an_organizer_watches_and_steers_a_sale() {
     live.has("1 reserved 1 paid (100%)");
     live.has("2 sold 0 reserved 78 available");
 
-    let at = |hours: u64| {
-        catalogue::text::time(ledger::Timestamp((server.now_s() + hours * 3_600) * 1_000))
-    };
-    let tiers =
-        json!([{"name": "Early", "price": 900, "quantity": 4}, {"name": "Late", "price": 1200}]);
+    let at = |hours: u64| catalogue::text::time(ledger::Timestamp((server.now_s() + hours * 3_600) * 1_000));
+    let tiers = json!([{"name": "Early", "price": 900, "quantity": 4}, {"name": "Late", "price": 1200}]);
     let mut areas = json!({
         "areas": [
             {"name": "Lawn", "capacity": 9, "tiers": tiers},
@@ -71,8 +68,7 @@ async fn an_organizer_watches_and_steers_a_sale() {
     }
 
     // With days, the event has the figures of a festival.
-    areas["days"] =
-        json!([{"name": "Friday", "starts_at": at(24), "ends_at": at(30), "capacity": 9}]);
+    areas["days"] = json!([{"name": "Friday", "starts_at": at(24), "ends_at": at(30), "capacity": 9}]);
     areas["areas"][0]["days"] = json!(["Friday"]);
     server.patch(&path, &token, areas).await.expect(200);
     server.backend.advance(1_000);
@@ -114,10 +110,7 @@ async fn an_organizer_sets_the_rate_and_the_message_of_the_waiting_room() {
     assert_eq!(refused.status, 422);
     refused.has("Enter a whole number above 0.");
     assert_eq!(refused.values("rate"), ["many"]);
-    assert!(
-        !refused.html.contains("http-equiv"),
-        "it does not disappear"
-    );
+    assert!(!refused.html.contains("http-equiv"), "it does not disappear");
     let asked = olga.press(&refused, "Apply", &[("rate", "5000")]).await;
     asked.has("5,000 a minute is far more than now.");
     server.backend.advance(1_000);
@@ -134,10 +127,7 @@ async fn an_organizer_sets_the_rate_and_the_message_of_the_waiting_room() {
     let text = "The <b>stalls</b> sell out first.";
     let shown = olga.press(&saved, "Show message", &[("text", text)]).await;
     assert_eq!(shown.path, live.path);
-    assert!(
-        shown.html.contains("The &#60;b&#62;stalls"),
-        "it stays text"
-    );
+    assert!(shown.html.contains("The &#60;b&#62;stalls"), "it stays text");
     for typed in [" ", &"x".repeat(201)] {
         let refused = olga.press(&shown, "Show message", &[("text", typed)]).await;
         assert_eq!(refused.status, 422);
@@ -146,9 +136,7 @@ async fn an_organizer_sets_the_rate_and_the_message_of_the_waiting_room() {
         assert_eq!(refused.values("rate"), ["90"]);
         assert!(refused.html.contains(&format!("{typed}</textarea>")));
     }
-    olga.press(&shown, "Remove", &[])
-        .await
-        .has_not("Showing since");
+    olga.press(&shown, "Remove", &[]).await.has_not("Showing since");
     let typing = olga.click(&shown, "Stop reloading this page").await;
     assert!(!typing.html.contains("http-equiv"));
 }
@@ -187,9 +175,7 @@ async fn before_the_opening_the_page_has_its_time_and_the_domains_with_ten_peopl
     open.has("On sale since");
     olga.press(&open, "Pause the sale", &[]).await;
     server.backend.advance(1_000);
-    olga.open(&live.path)
-        .await
-        .has("Paused, with 30 people waiting");
+    olga.open(&live.path).await.has("Paused, with 30 people waiting");
     let figures = server
         .get(&format!("/api/v1/events/{event}/live"), &token)
         .await
@@ -215,9 +201,7 @@ async fn the_page_names_declined_payments_and_offers_a_pause() {
     server.backend.advance(150_000);
     let live = olga.open(&live.path).await;
     live.has("Nobody has paid for 2 minutes");
-    live.has(
-        "Likely cause: your payment account. The payment provider declined 20 of 20 payments.",
-    );
+    live.has("Likely cause: your payment account. The payment provider declined 20 of 20 payments.");
     live.has("20 declined payments (see the alert)");
     live.has_not("Nothing needs attention");
     assert_eq!(live.text().matches("Pause the sale").count(), 2);
@@ -243,19 +227,14 @@ async fn embedded(server: &TestServer, path: &str, language: &str) -> (http::Hea
 async fn other_websites_say_what_is_on_sale_and_get_no_cookies() {
     let server = TestServer::start().await;
     let olga = server.token("olga", "organizer").await;
-    let event = server
-        .event(|event| event["name"] = json!("Antigone <live>"))
-        .await;
+    let event = server.event(|event| event["name"] = json!("Antigone <live>")).await;
     let path = format!("/embed/e/{event}");
     let (headers, shown) = embedded(&server, &path, "de").await;
     assert_eq!(headers["access-control-allow-origin"], "*");
     assert!(!headers.contains_key("set-cookie"));
     assert_eq!(shown["language"], "de");
     let line = &shown["events"][0];
-    assert_eq!(
-        (&line["name"], &line["state"]),
-        (&json!("Antigone <live>"), &json!(""))
-    );
+    assert_eq!((&line["name"], &line["state"]), (&json!("Antigone <live>"), &json!("")));
     assert_eq!(line["path"], "/e/antigone-live");
 
     let close = json!({"action": "close"});
@@ -265,10 +244,7 @@ async fn other_websites_say_what_is_on_sale_and_get_no_cookies() {
     assert_eq!(shown["events"][0]["state"], "Verkauf beendet");
     let mut later = test_server::server::example();
     later["opens_at"] = json!("2040-01-01T18:00:00Z");
-    server
-        .post("/api/v1/events", &olga, later)
-        .await
-        .expect(201);
+    server.post("/api/v1/events", &olga, later).await.expect(201);
     let own = server.get("/api/v1/organizer/events", &olga).await;
     let organizer = own.expect(200)["events"][0]["organizer"].clone();
     let organizer = organizer.as_str().expect("a name");
@@ -293,29 +269,20 @@ async fn organizers_copy_a_line_for_their_own_website() {
     let server = TestServer::start().await;
     let event = theatre(&server).await;
     let mut olga = organizer(&server, "olga").await;
-    let page = olga
-        .open(&format!("/organizer/events/{event}/website"))
-        .await;
+    let page = olga.open(&format!("/organizer/events/{event}/website")).await;
     page.has("The operator of this shop has to set its address first (public_url).");
 
     let mut olga = Browser::new(shop(&server, Some("https://tickets.example")));
     let token = server.token("olga", "organizer").await;
-    olga.cookies
-        .insert("__Host-usher_organizer".to_owned(), token);
-    let page = olga
-        .open(&format!("/organizer/events/{event}/website"))
-        .await;
+    olga.cookies.insert("__Host-usher_organizer".to_owned(), token);
+    let page = olga.open(&format!("/organizer/events/{event}/website")).await;
     let script = "<script async src=\"https://tickets.example/embed.js\"></script>";
     page.has(&format!(
         "<a href=\"https://tickets.example/e/the-night-ferry\" data-usher>Tickets</a>{script}"
     ));
     let events = olga.open("/organizer").await;
     events.has("<a href=\"https://tickets.example/?organizer=");
-    let link = events
-        .html
-        .split("tickets.example")
-        .nth(1)
-        .expect("the line");
+    let link = events.html.split("tickets.example").nth(1).expect("the line");
     let link = link.split("&#34;").next().expect("its end");
     let mut guest = Browser::new(shop(&server, None));
     guest.open(link).await.has("The Night Ferry");

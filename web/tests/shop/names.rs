@@ -65,22 +65,11 @@ pub fn printed(pdf: &[u8]) -> Option<String> {
 #[tokio::test]
 async fn a_seat_has_the_same_name_on_the_ticket_in_the_mail_in_print_and_in_the_calendar() {
     for (hall, seats, chair, name) in [
-        (
-            true,
-            ["Stalls A-6-9", "Stalls A-6-10"],
-            "F 16",
-            "Stalls F 16",
-        ),
-        (
-            false,
-            ["C-2-3", "C-2-4"],
-            "Row 2, Seat 3",
-            "C, Row 2, Seat 3",
-        ),
+        (true, ["Stalls A-6-9", "Stalls A-6-10"], "F 16", "Stalls F 16"),
+        (false, ["C-2-3", "C-2-4"], "Row 2, Seat 3", "C, Row 2, Seat 3"),
     ] {
         let server = TestServer::start().await;
-        let dated =
-            |event: &mut Value| event["about"] = json!({"starts_at": "2030-12-18T19:30:00Z"});
+        let dated = |event: &mut Value| event["about"] = json!({"starts_at": "2030-12-18T19:30:00Z"});
         let event = if hall {
             event_in_theatre(&server, dated).await
         } else {
@@ -116,10 +105,7 @@ async fn a_seat_has_the_same_name_on_the_ticket_in_the_mail_in_print_and_in_the_
         let codes = tickets.html.split("<p class=\"short-code\">").skip(1);
         let codes = codes.map(|rest| rest.split('<').next().expect("a code"));
         for code in codes {
-            assert!(
-                printed.lines().any(|line| line == code),
-                "{code}: {printed}"
-            );
+            assert!(printed.lines().any(|line| line == code), "{code}: {printed}");
         }
     }
 }

@@ -80,8 +80,7 @@ async fn each_role_is_offered_only_pages_that_it_can_open() {
     let team = olga.tab(&house, &["Team"]).await;
     for (role, menu, tabs) in OFFERED {
         let email = format!("{role}@example.org");
-        olga.press(&team, "Invite", &[("email", &email), ("role", role)])
-            .await;
+        olga.press(&team, "Invite", &[("email", &email), ("role", role)]).await;
         let mut member = Browser::new(shop(&server, None));
         let page = member.open("/organizer").await;
         let events = sign_in(&server, &mut member, &page, &email).await;

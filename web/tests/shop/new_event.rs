@@ -37,12 +37,7 @@ pub async fn events(server: &TestServer) -> Vec<Value> {
     let mut events = Vec::new();
     for record in server.backend.events() {
         let id = catalogue::text::id(record.plan.event.0);
-        events.push(
-            server
-                .get(&format!("/api/v1/events/{id}"), "")
-                .await
-                .expect(200),
-        );
+        events.push(server.get(&format!("/api/v1/events/{id}"), "").await.expect(200));
     }
     events.sort_by_key(|it| it["about"]["starts_at"].to_string());
     events
@@ -86,9 +81,7 @@ async fn one_date_with_an_early_bird_is_on_sale_after_two_steps() {
     let late = olga.enter(&details, &[("opens", "2030-03-01T10:00")]).await;
     assert!(late.html.contains("€12 ends before the sale starts"));
     let details = olga.click(&late, "Edit event details").await;
-    let preview = olga
-        .enter(&details, &[("opens", ""), ("queue", "lot")])
-        .await;
+    let preview = olga.enter(&details, &[("opens", ""), ("queue", "lot")]).await;
     assert!(!preview.html.contains(NO_WAITING_ROOM) && !preview.html.contains("ends before"));
     assert!(preview.html.contains("admits 15 people per minute"));
     olga.publish(&preview).await.has("On sale");
@@ -120,22 +113,15 @@ async fn a_house_is_asked_once_about_tax_before_it_sells() {
     let preview = first_step(&mut olga, "", &[]).await;
     let second = olga.press(&preview, "Publish", &[]).await;
     for event in [first, second] {
-        assert_eq!(
-            olga.tab(&event, &["Prices", "Tax"]).await.values("rate-0"),
-            ["7"]
-        );
+        assert_eq!(olga.tab(&event, &["Prices", "Tax"]).await.values("rate-0"), ["7"]);
     }
 
     let mut otto = organizer(&server, "otto").await;
     let free = first_step(&mut otto, "", &[("price", "0")]).await;
     let free = otto.press(&free, "Publish", &[]).await;
     let prices = otto.tab(&free, &["Prices"]).await;
-    let review = otto
-        .press(&prices, "Review changes", &[("price-0-0", "20")])
-        .await;
-    let unanswered = otto
-        .press(&review, "Apply without tax", &[("action", "apply")])
-        .await;
+    let review = otto.press(&prices, "Review changes", &[("price-0-0", "20")]).await;
+    let unanswered = otto.press(&review, "Apply without tax", &[("action", "apply")]).await;
     unanswered.has(QUESTION);
     otto.press(&review, "Apply without tax", &[]).await;
     otto.open(&prices.path).await.has("€20");
@@ -223,21 +209,12 @@ async fn several_dates_are_one_draft_until_all_are_published() {
 
     // A publication that was interrupted after its first event.
     let token = server.token("olga", "organizer").await;
-    let path = preview
-        .path
-        .replace("/organizer", "/api/v1")
-        .replace("/preview", "");
+    let path = preview.path.replace("/organizer", "/api/v1").replace("/preview", "");
     let mut draft = server.get(&path, &token).await.expect(200);
     let mut request = draft["event"].take();
-    request
-        .as_object_mut()
-        .expect("fields")
-        .remove("further_dates");
+    request.as_object_mut().expect("fields").remove("further_dates");
     let key = draft["publish_key"].as_str().expect("a key");
-    server
-        .keyed("/api/v1/events", &token, key, request)
-        .await
-        .expect(201);
+    server.keyed("/api/v1/events", &token, key, request).await.expect(201);
     let preview = olga.open(&preview.path).await;
     assert!(preview.html.contains("Publishing was interrupted"));
     for _ in 0..2 {
@@ -262,14 +239,8 @@ async fn repeating_dates_keep_their_exceptions_and_their_local_time() {
     let mut olga = organizer(&server, "olga").await;
     let page = olga.open("/organizer/new?kind=dates").await;
     // Clocks go forward on 31 March.
-    let fridays = [
-        ("every-5", "1"),
-        ("from", "2030-03-15"),
-        ("until", "2030-04-12"),
-    ];
-    let page = olga
-        .press(&page, SHOW, &[&NIGHT[..], &fridays].concat())
-        .await;
+    let fridays = [("every-5", "1"), ("from", "2030-03-15"), ("until", "2030-04-12")];
+    let page = olga.press(&page, SHOW, &[&NIGHT[..], &fridays].concat()).await;
     page.has("5 dates 5 by the rule");
     let page = olga.press(&page, "Remove", &[]).await;
     page.has("Fri 15 Mar Removed Undo");
@@ -298,10 +269,7 @@ async fn repeating_dates_keep_their_exceptions_and_their_local_time() {
     let starts = ["03-20T22", "03-22T19", "03-29T19", "04-05T18", "04-12T13"];
     assert_eq!(events.len(), starts.len());
     for (event, start) in events.iter().zip(starts) {
-        assert_time(
-            &event["about"]["starts_at"],
-            &format!("2030-{start}:00:00Z"),
-        );
+        assert_time(&event["about"]["starts_at"], &format!("2030-{start}:00:00Z"));
         assert_eq!(event["production_id"], events[0]["production_id"]);
     }
 }
@@ -356,28 +324,19 @@ async fn a_tour_has_a_venue_for_each_night_and_goes_on_to_its_phases() {
 
     // A fault in any date publishes none.
     let token = server.token("olga", "organizer").await;
-    let path = preview
-        .path
-        .replace("/organizer", "/api/v1")
-        .replace("/preview", "");
+    let path = preview.path.replace("/organizer", "/api/v1").replace("/preview", "");
     let mut event = server.get(&path, &token).await.expect(200)["event"].take();
     event["further_dates"]["dates"][0]["venue"] = json!("");
     let faulty = server.post("/api/v1/drafts", &token, json!({ "event": event }));
     let faulty = faulty.await.expect(201);
     let id = faulty["draft_id"].as_str().expect("an id");
     let publish = format!("/api/v1/drafts/{id}/publish");
-    let refused = server
-        .post(&publish, &token, json!({ "revision": 1 }))
-        .await;
+    let refused = server.post(&publish, &token, json!({ "revision": 1 })).await;
     assert_eq!(refused.expect(422)["field"], "further_dates.dates[0].venue");
     assert!(events(&server).await.is_empty());
 
     let phases = olga.publish(&preview).await;
-    assert!(
-        phases.path.contains("/phases?done=published"),
-        "{}",
-        phases.path
-    );
+    assert!(phases.path.contains("/phases?done=published"), "{}", phases.path);
     let nights = events(&server).await;
     assert_eq!(
         [&nights[0]["venue"], &nights[1]["venue"]],
@@ -393,11 +352,7 @@ async fn a_tour_has_a_venue_for_each_night_and_goes_on_to_its_phases() {
 async fn a_festival_gets_the_template_for_its_days_and_ignores_hidden_fields() {
     let server = TestServer::start().await;
     let mut olga = organizer(&server, "olga").await;
-    let hidden = [
-        ("last_day", "2030-03-14"),
-        ("early", "1"),
-        ("date-2", "2020-01-01"),
-    ];
+    let hidden = [("last_day", "2030-03-14"), ("early", "1"), ("date-2", "2020-01-01")];
     let refused = first_step(&mut olga, "?kind=festival", &hidden).await;
     refused.has("A festival lasts from 2 to 31 days.");
     let areas = olga.enter(&refused, &[("last_day", "2030-03-23")]).await;
@@ -409,10 +364,7 @@ async fn a_festival_gets_the_template_for_its_days_and_ignores_hidden_fields() {
     assert!(days.iter().all(|day| day["capacity"] == 300));
     let (pass, camping) = (&events[0]["areas"][9], &events[0]["areas"][10]);
     assert_eq!(pass["name"], "9-day pass");
-    assert_eq!(
-        [&pass["tiers"][0]["quantity"], &camping["capacity"]],
-        [30, 120]
-    );
+    assert_eq!([&pass["tiers"][0]["quantity"], &camping["capacity"]], [30, 120]);
 }
 
 #[tokio::test]
@@ -446,9 +398,7 @@ async fn the_unedited_times_of_a_draft_follow_its_start() {
     olga.enter(&refused, &corrected).await;
     // A delay within the day moves nothing.
     let details = olga.open(&path).await;
-    let preview = olga
-        .enter(&details, &[("starts", "2030-04-15T23:30")])
-        .await;
+    let preview = olga.enter(&details, &[("starts", "2030-04-15T23:30")]).await;
     olga.publish(&preview).await;
     let event = &events(&server).await[0];
     let about = &event["about"];
@@ -456,10 +406,7 @@ async fn the_unedited_times_of_a_draft_follow_its_start() {
     assert_time(&about["ends_at"], "2030-04-16T01:00:00Z");
     assert_time(&about["sale_ends_at"], "2030-04-15T16:00:00Z");
     assert_time(&about["after_sale"]["ends_at"], "2030-04-15T10:00:00Z");
-    assert_time(
-        &event["areas"][0]["tiers"][0]["until"],
-        "2028-03-30T21:59:00Z",
-    );
+    assert_time(&event["areas"][0]["tiers"][0]["until"], "2028-03-30T21:59:00Z");
 }
 
 #[tokio::test]
@@ -471,26 +418,19 @@ async fn the_days_of_a_festival_and_their_names_follow_its_start() {
     areas.has("Weekend pass");
     let details = olga.open(&areas.path.replace("/areas", "")).await;
     // This Monday is in summer time.
-    let preview = olga
-        .enter(&details, &[("starts", "2030-04-01T18:00")])
-        .await;
+    let preview = olga.enter(&details, &[("starts", "2030-04-01T18:00")]).await;
     olga.publish(&preview).await;
     let event = &events(&server).await[0];
     assert_time(&event["days"][0]["starts_at"], "2030-04-01T16:00:00Z");
     assert_time(&event["days"][2]["ends_at"], "2030-04-04T02:00:00Z");
     let (ticket, pass) = (&event["areas"][0], &event["areas"][3]);
-    assert_eq!(
-        [&ticket["name"], &pass["name"]],
-        ["Monday ticket", "3-day pass"]
-    );
+    assert_eq!([&ticket["name"], &pass["name"]], ["Monday ticket", "3-day pass"]);
     assert_eq!(pass["days"], json!(["Monday", "Tuesday", "Wednesday"]));
     // The tier still ends 30 days earlier by the clock at the venue.
     assert_time(&pass["tiers"][1]["until"], "2030-03-02T17:00:00Z");
 
     let id = event["event_id"].as_str().expect("an id");
-    let dates = olga
-        .open(&format!("/organizer/events/{id}/production"))
-        .await;
+    let dates = olga.open(&format!("/organizer/events/{id}/production")).await;
     let thursday = [("date-0", "2030-05-02T18:00")];
     let warned = olga.press(&dates, "Publish all", &thursday).await;
     warned.has("the weekdays change");
@@ -515,15 +455,10 @@ async fn questions_are_asked_for_all_when_one_ticket_type_remains() {
     ];
     olga.enter(&questions, &limited).await;
     let prices = olga.open(&format!("{draft}/prices")).await;
-    let preview = olga
-        .enter(&prices, &[("type-1", ""), ("price-0-1", "")])
-        .await;
+    let preview = olga.enter(&prices, &[("type-1", ""), ("price-0-1", "")]).await;
     olga.publish(&preview).await;
     let questions = &events(&server).await[0]["about"]["questions"];
-    assert_eq!(
-        [&questions[0]["text"], &questions[1]["text"]],
-        ["Company", "School"]
-    );
+    assert_eq!([&questions[0]["text"], &questions[1]["text"]], ["Company", "School"]);
     assert!((0..2_usize).all(|at| questions[at]["ticket_types"][0].is_null()));
 }
 
@@ -535,10 +470,7 @@ async fn numbered_seats_lead_to_a_plan_or_to_the_prices_of_a_hall() {
     upload.has("Upload your seating plan");
     let plan = b"row,number,category\nA,1-10,Front\n";
     olga.upload(&upload, &[], ("barn.csv", plan)).await;
-    let query = format!(
-        "?hall={}",
-        olga.open("/organizer/new").await.values("hall")[0]
-    );
+    let query = format!("?hall={}", olga.open("/organizer/new").await.values("hall")[0]);
     let prices = first_step(&mut olga, &query, &[]).await;
     prices.has("Front Capacity: 10");
     let preview = olga.enter(&prices, &[("price-0-0", "40")]).await;

@@ -20,10 +20,7 @@ async fn checkout(server: &TestServer, browser: &mut Browser) -> Page {
 
 /// The value of the checkbox, which must not be ticked.
 pub fn unticked_box(page: &Page) -> String {
-    let (_, rest) = page
-        .html
-        .split_once("name=\"news\" value=\"")
-        .expect("the checkbox");
+    let (_, rest) = page.html.split_once("name=\"news\" value=\"").expect("the checkbox");
     let (tag, _) = rest.split_once('>').expect("its end");
     assert!(!tag.contains("checked"), "{tag}");
     tag.split('"').next().expect("its value").to_owned()
@@ -129,10 +126,7 @@ async fn a_buyer_agrees_at_the_checkout_and_unsubscribes_in_three_ways() {
     // A mail provider sends neither a cookie nor an origin, and follows no redirect.
     let multipart = "--b\r\nContent-Disposition: form-data; name=\"List-Unsubscribe\"\r\n\r\nOne-Click\r\n--b--\r\n";
     for (kind, body) in [
-        (
-            "application/x-www-form-urlencoded",
-            "List-Unsubscribe=One-Click",
-        ),
+        ("application/x-www-form-urlencoded", "List-Unsubscribe=One-Click"),
         ("multipart/form-data; boundary=b", multipart),
     ] {
         buy_and_agree(&server, &mut ann).await;

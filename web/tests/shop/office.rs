@@ -40,18 +40,12 @@ async fn a_caller_is_found_by_the_beginning_of_a_name() {
     found.has("Meike <Olsen>");
     found.has("Jan Lind");
     found.has_not("Tove Lind");
-    olga.open("/organizer/orders?text=nobody")
-        .await
-        .has("No orders found.");
+    olga.open("/organizer/orders?text=nobody").await.has("No orders found.");
 
     let order = olga.click(&found, "Meike").await;
     order.has("m.olsen@example.org");
     order.has("The Night Ferry");
-    let number = order
-        .text()
-        .split("Order ")
-        .nth(1)
-        .map(|rest| rest[..6].to_owned());
+    let number = order.text().split("Order ").nth(1).map(|rest| rest[..6].to_owned());
     let number = number.expect("the order's number");
     let by_number = olga.open(&format!("/organizer/orders?text={number}")).await;
     by_number.has("Meike <Olsen>");
@@ -69,9 +63,7 @@ async fn a_caller_is_found_by_the_beginning_of_a_name() {
     assert_eq!(server.gateway.count(ProviderState::Captured), 3);
 
     // A second click refunds no second amount.
-    let asked = olga
-        .press(&refunded, "Review refund", &[("amount", "5")])
-        .await;
+    let asked = olga.press(&refunded, "Review refund", &[("amount", "5")]).await;
     asked.has("€5 is refunded to the original payment method.");
     for _ in 0..2 {
         let refunded = olga.press(&asked, "Refund €5", &[]).await;
@@ -83,10 +75,7 @@ async fn a_caller_is_found_by_the_beginning_of_a_name() {
     let mut other = Browser::new(shop(&server, None));
     let token = server.token("another", "organizer").await;
     other.cookies.insert("usher_organizer".to_owned(), token);
-    other
-        .open("/organizer/orders?text=meike")
-        .await
-        .has("No orders found.");
+    other.open("/organizer/orders?text=meike").await.has("No orders found.");
     let path = order.path.clone();
     assert_eq!(other.open(&path).await.status, 404);
 }

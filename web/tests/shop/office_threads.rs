@@ -18,8 +18,7 @@ async fn buyers_and_scans_are_answered_while_pages_and_requests_of_staff_wait_fo
     let event = theatre(&server).await;
     let token = server.token("olga", "organizer").await;
     let mut olga = Browser::new(shop(&server, None));
-    olga.cookies
-        .insert("usher_organizer".to_owned(), token.clone());
+    olga.cookies.insert("usher_organizer".to_owned(), token.clone());
     let mut kim = signed_in(&server, "kim").await;
 
     let office = Builder::new_multi_thread().worker_threads(1).build();

@@ -14,7 +14,8 @@ async fn theatre(server: &TestServer, about: Value) -> (Browser, String) {
     let change = |event: &mut Value| {
         event["about"] = about;
         event["ticket_types"] = json!([{"name": "Full"}, {"name": "Companion", "companion": true}]);
-        event["sections"] = json!([{"name": "Stalls", "rows": 5, "seats_per_row": 8, "price": 6800, "type_prices": [0]}]);
+        event["sections"] =
+            json!([{"name": "Stalls", "rows": 5, "seats_per_row": 8, "price": 6800, "type_prices": [0]}]);
     };
     let event = server.placed_event(change).await;
     let olga = organizer(server, "olga").await;
@@ -31,9 +32,7 @@ async fn enter_at_the_counter_reserves_under_the_typed_name(placement: Placement
     let server = placement.server().await;
     let (mut olga, path) = theatre(&server, json!({})).await;
     let counter = olga.open(&format!("{path}/counter")).await;
-    let asked = olga
-        .enter(&counter, &[("name", "Tilda Berg"), ("zone", "0")])
-        .await;
+    let asked = olga.enter(&counter, &[("name", "Tilda Berg"), ("zone", "0")]).await;
     asked.has("Total €136");
     let day = in_two_weeks(&server);
     let order = olga.enter(&asked, &[("until", &day)]).await;
@@ -57,8 +56,7 @@ async fn enter_at_the_counter_reserves_under_the_typed_name(placement: Placement
     let id = catalogue::text::parse_order(id).expect("an order");
     let event = olga.open(&format!("{path}/end")).await;
     event.has("Unpaid reservations to cancel: 3");
-    olga.press(&event, "Cancel the event", &[("sure", "1")])
-        .await;
+    olga.press(&event, "Cancel the event", &[("sure", "1")]).await;
     let recorded = record_cancelled_reservation(&server.context, id).await;
     recorded.expect("recorded");
     let event = olga.open(&format!("{path}/live")).await;
@@ -98,9 +96,7 @@ async fn the_counter_explains_a_companion_without_a_wheelchair_space(placement: 
     let counter = olga.press(&counter, PROPOSE, &[("zone", "0")]).await;
     let refused = olga.press(&counter, "Cash", &[("count-1", "1")]).await;
     refused.has("You can book one companion ticket for each wheelchair space");
-    sell(&mut olga, &refused, &[("count-1", "0")])
-        .await
-        .has("Sold €136");
+    sell(&mut olga, &refused, &[("count-1", "0")]).await.has("Sold €136");
 }
 
 #[tokio::test]
@@ -215,20 +211,14 @@ async fn enter_at_the_checkout_keeps_the_promo_code(placement: Placement) {
     let want = json!({"event_id": event, "seat_ids": ["C-1-4"], "voucher": "POSTER"});
     let token = server.token("ann", "buyer").await;
     let order = server.post("/api/v1/seats/reserve", &token, want).await;
-    let path = format!(
-        "/o/{}",
-        order.expect(201)["order_id"].as_str().expect("an id")
-    );
+    let path = format!("/o/{}", order.expect(201)["order_id"].as_str().expect("an id"));
     let mut ann = crate::signed_in(&server, "ann").await;
     let checkout = ann.open(&path).await;
     checkout.has("Remove");
     // The buttons above the form belong to it by their attribute `form`.
     let mut buttons = checkout.html.split("<button").skip(1);
     let first = buttons.find(|button| button.contains("form=\"pay\""));
-    let (_, action) = first
-        .expect("a button")
-        .split_once("value=\"")
-        .expect("its action");
+    let (_, action) = first.expect("a button").split_once("value=\"").expect("its action");
     let (action, _) = action.split_once('"').expect("a closed attribute");
     let after = ann.press(&checkout, "Pay €40", &[("action", action)]).await;
     after.has("Pay €40");

@@ -39,9 +39,7 @@ async fn make_organizer(server: &TestServer, email: &str) {
 
 /// Signs in on the sign-in page with the code from the newest mail.
 pub async fn sign_in(server: &TestServer, browser: &mut Browser, page: &Page, email: &str) -> Page {
-    let page = browser
-        .press(page, "Send me a code", &[("email", email)])
-        .await;
+    let page = browser.press(page, "Send me a code", &[("email", email)]).await;
     let mails = server.get("/dev/mails", "").await.expect(200);
     let subject = mails["mails"][0]["subject"].as_str().expect("a mail");
     let code = subject.split(' ').next().expect("a code");
@@ -68,9 +66,7 @@ pub async fn long_form(browser: &mut Browser) -> Page {
     let request = request.body(Body::from("{}")).expect("a request");
     let created = browser.send(path, request).await;
     let draft: DraftView = serde_json::from_str(&created.html).expect("a draft");
-    browser
-        .open(&format!("/organizer/drafts/{}", draft.draft_id))
-        .await
+    browser.open(&format!("/organizer/drafts/{}", draft.draft_id)).await
 }
 
 /// A draft with name, place and time. Returns the page with its prices.
@@ -86,10 +82,7 @@ async fn organizers_find_their_pages_and_others_learn_what_is_missing() {
     let page = ann.open("/organizer").await;
     page.has("For organizers. To protect your events");
     let refused = sign_in(&server, &mut ann, &page, "ann@example.org").await;
-    assert_eq!(
-        (refused.status.as_u16(), &*refused.path),
-        (403, "/organizer")
-    );
+    assert_eq!((refused.status.as_u16(), &*refused.path), (403, "/organizer"));
     refused.has("ann@example.org is not registered as an organizer.");
     refused.has("usher staff add ann@example.org --role organizer");
     assert!(!ann.open("/").await.html.contains("href=\"/organizer\""));
@@ -168,29 +161,17 @@ async fn an_evening_with_places_only_is_on_sale_after_three_pages() {
     assert_eq!(refused.values("price-0-0"), ["65,00 €"], "nothing is lost");
     // A price without a name for its ticket type.
     refused.has("This field is required.");
-    let mended = [
-        ("type-1", "Reduced"),
-        ("places-1", "40"),
-        ("price-1-1", "1"),
-    ];
+    let mended = [("type-1", "Reduced"), ("places-1", "40"), ("price-1-1", "1")];
     let preview = olga.press(&refused, "Next: preview", &mended).await;
     preview.has("Antigone <live>");
     preview.has("Tuesday 5 March 2030, 19:30");
-    assert!(
-        preview
-            .html
-            .contains("Gallery costs €0.65, and others cost €65.")
-    );
+    assert!(preview.html.contains("Gallery costs €0.65, and others cost €65."));
     assert!(
         preview
             .html
             .contains("Gallery: Reduced costs €1, more than the full price of €0.65.")
     );
-    assert!(
-        preview
-            .html
-            .contains("The sale starts as soon as you publish.")
-    );
+    assert!(preview.html.contains("The sale starts as soon as you publish."));
     // Nobody else sees it.
     let guest = Browser::new(shop(&server, None)).open("/").await;
     guest.has("No upcoming events");
@@ -212,11 +193,7 @@ async fn an_evening_with_places_only_is_on_sale_after_three_pages() {
             .contains("160 tickets, €8,800 if all are sold at the full price.")
     );
     let event = olga.publish(&preview).await;
-    assert!(
-        event
-            .html
-            .contains("<strong>Antigone &#60;live&#62;</strong>")
-    );
+    assert!(event.html.contains("<strong>Antigone &#60;live&#62;</strong>"));
     event.has("On sale");
     let again = olga.publish(&preview).await;
     assert_eq!(again.path, event.path, "a double click publishes once");
@@ -230,9 +207,7 @@ async fn an_evening_with_places_only_is_on_sale_after_three_pages() {
     let list = buyer.click(&page, "Choose tickets").await;
     let two = [("standing-Stalls", "2")];
     buyer.press(&list, "Continue", &two).await.has("Checkout");
-    olga.open(&event.path)
-        .await
-        .has("0 sold 2 reserved 158 available");
+    olga.open(&event.path).await.has("0 sold 2 reserved 158 available");
 }
 
 #[tokio::test]
@@ -240,9 +215,7 @@ async fn a_hall_plan_is_mended_with_its_faults_and_has_a_price_for_each_category
     let server = TestServer::start().await;
     let mut olga = organizer(&server, "olga").await;
     let page = long_form(&mut olga).await;
-    let hall = olga
-        .press(&page, "Upload a seating plan", &EVENING[..3])
-        .await;
+    let hall = olga.press(&page, "Upload a seating plan", &EVENING[..3]).await;
     hall.has("Upload your seating plan");
     let none = olga.upload(&hall, &[("name", "Barn")], ("", b"")).await;
     none.has("Choose a file.");
@@ -253,9 +226,7 @@ async fn a_hall_plan_is_mended_with_its_faults_and_has_a_price_for_each_category
     assert_eq!(refused.status, 422);
     refused.has("This plan cannot be used yet");
     refused.has("Row C, Seat 12");
-    let brought = olga
-        .upload(&hall, &[("name", "")], ("barn.csv", HALL.as_bytes()))
-        .await;
+    let brought = olga.upload(&hall, &[("name", "")], ("barn.csv", HALL.as_bytes())).await;
     brought.has("barn Capacity: 32");
     brought.has("Front Capacity: 20");
     let prices = olga.click(&brought, "Next: prices").await;
@@ -281,12 +252,8 @@ async fn two_people_who_edit_a_draft_are_told() {
     let path = prices.path.trim_end_matches("/prices").to_owned();
     let mut laptop = organizer(&server, "olga").await;
     let (here, there) = (olga.open(&path).await, laptop.open(&path).await);
-    laptop
-        .press(&there, "Save for later", &[("town", "Northhaven")])
-        .await;
-    let told = olga
-        .press(&here, "Save for later", &[("town", "Southhaven")])
-        .await;
+    laptop.press(&there, "Save for later", &[("town", "Northhaven")]).await;
+    let told = olga.press(&here, "Save for later", &[("town", "Southhaven")]).await;
     told.has("Someone else has changed this");
     assert_eq!(told.values("town"), ["Southhaven", "Northhaven"]);
     assert_eq!(laptop.open(&path).await.values("town"), ["Northhaven"]);
@@ -303,21 +270,14 @@ async fn two_people_who_edit_a_draft_are_told() {
     }
     let preview = olga.press(&prices, "Next: preview", &lines).await;
     let there = laptop.open(&path).await;
-    laptop
-        .press(&there, "Save for later", &[("name", "Elektra")])
-        .await;
+    laptop.press(&there, "Save for later", &[("name", "Elektra")]).await;
     let told = olga.publish(&preview).await;
-    assert!(
-        told.html
-            .contains("This draft was changed after you previewed it.")
-    );
+    assert!(told.html.contains("This draft was changed after you previewed it."));
 
     let draft = olga.open(&path).await;
     let unsure = olga.press(&draft, "Delete this draft", &[]).await;
     assert_eq!(unsure.status, 400);
-    let gone = olga
-        .press(&draft, "Delete this draft", &[("sure", "1")])
-        .await;
+    let gone = olga.press(&draft, "Delete this draft", &[("sure", "1")]).await;
     gone.has("Nothing here yet.");
     let other = organizer(&server, "otto").await.open(&path).await;
     assert_eq!(other.status, 404);
@@ -354,13 +314,9 @@ async fn a_published_event_is_paused_changed_and_copied() {
     let paused = olga.press(&event, "Pause the sale", &[]).await;
     paused.has("Paused");
     // The first page is still open in another tab.
-    olga.press(&event, "Pause the sale", &[])
-        .await
-        .has("Paused");
+    olga.press(&event, "Pause the sale", &[]).await.has("Paused");
     server.backend.advance(1_000);
-    olga.press(&paused, "Resume the sale", &[])
-        .await
-        .has("On sale");
+    olga.press(&paused, "Resume the sale", &[]).await.has("On sale");
 
     let event = olga.tab(&event, &["Setup"]).await;
     let early = [("ends", "2030-03-05T18:00")];
@@ -399,43 +355,28 @@ fn in_shop(page: &Page) -> String {
 }
 
 /// A PNG with four pixels.
-const PICTURE: &[u8] = b"\x89PNG\r\n\x1a\n\x00\x00\x00\x0dIHDR\x00\x00\x00\x02\x00\x00\x00\x02\x08\x02\x00\x00\x00\xfd\xd4\x9a\x73\
+const PICTURE: &[u8] =
+    b"\x89PNG\r\n\x1a\n\x00\x00\x00\x0dIHDR\x00\x00\x00\x02\x00\x00\x00\x02\x08\x02\x00\x00\x00\xfd\xd4\x9a\x73\
 \x00\x00\x00\x10IDAT\x78\x9c\x63\xf8\xb2\xe5\x08\x10\x31\x40\x28\x00\x44\x9e\x09\xb1\
 \x40\x19\xe9\x31\x00\x00\x00\x00IEND\xae\x42\x60\x82";
-const HALL_WITH_9: [(&str, &str); 3] =
-    [("section-0", "Hall"), ("places-0", "9"), ("price-0-0", "9")];
+const HALL_WITH_9: [(&str, &str); 3] = [("section-0", "Hall"), ("places-0", "9"), ("price-0-0", "9")];
 
 #[tokio::test]
 async fn buyers_see_the_picture_and_the_rules_for_returns() {
     let server = TestServer::start().await;
     let mut olga = organizer(&server, "olga").await;
     let new = long_form(&mut olga).await;
-    let rules = [
-        EVENING[0],
-        EVENING[1],
-        EVENING[2],
-        ("refund_rules", "Until <noon>."),
-    ];
+    let rules = [EVENING[0], EVENING[1], EVENING[2], ("refund_rules", "Until <noon>.")];
     let page = olga.press(&new, "Add an image", &rules).await;
-    olga.upload(&page, &[], ("", b""))
-        .await
-        .has("Choose a file.");
+    olga.upload(&page, &[], ("", b"")).await.has("Choose a file.");
     let refused = olga.upload(&page, &[], ("a.jpg", b"<svg/>")).await;
     assert_eq!(refused.status, 422);
     refused.has("Save it as JPEG, PNG or WebP, with at most 4,000 pixels on each side.");
     let shown = olga.upload(&page, &[], ("a.png", PICTURE)).await;
-    assert!(
-        shown.html.contains("src=\"/api/v1/pictures/"),
-        "{}",
-        shown.html
-    );
+    assert!(shown.html.contains("src=\"/api/v1/pictures/"), "{}", shown.html);
     let draft = olga.click(&shown, "Back to the event").await;
     draft.has("Change the image");
-    assert!(
-        draft.html.contains("Until &#60;noon&#62;."),
-        "{}",
-        draft.html
-    );
+    assert!(draft.html.contains("Until &#60;noon&#62;."), "{}", draft.html);
     let prices = olga.press(&draft, "Save for later", &[]).await;
     let draft = olga.click(&prices, "Antigone").await;
     let prices = olga.open(&format!("{}/prices", draft.path)).await;
@@ -446,14 +387,9 @@ async fn buyers_see_the_picture_and_the_rules_for_returns() {
     let mut guest = Browser::new(shop(&server, None));
     let page = guest.open(&address).await;
     page.has("Until <noon>.");
-    assert!(
-        page.html
-            .contains("class=\"poster uncut\" src=\"/api/v1/pictures/")
-    );
+    assert!(page.html.contains("class=\"poster uncut\" src=\"/api/v1/pictures/"));
     let picture = olga.tab(&event, &["Setup", "Image"]).await;
-    let removed = olga
-        .upload(&picture, &[("action", "remove")], ("", b""))
-        .await;
+    let removed = olga.upload(&picture, &[("action", "remove")], ("", b"")).await;
     removed.has_not("Remove the image");
     server.backend.advance(60_000);
     let page = guest.open(&address).await;
@@ -486,11 +422,7 @@ async fn a_waiting_room_admits_as_many_people_as_suit_the_places() {
     refused.has("Raise the limit per person too.");
     let right = [("order_limit", "3"), ("rate", "")];
     let preview = olga.press(&refused, "Next: preview", &right).await;
-    assert!(
-        preview
-            .html
-            .contains("The waiting room admits 150 people per minute.")
-    );
+    assert!(preview.html.contains("The waiting room admits 150 people per minute."));
     let prices = olga.click(&preview, "Change prices").await;
     assert_eq!(
         (prices.values("order_limit"), prices.values("rate")),
@@ -529,9 +461,7 @@ async fn a_cancellation_says_first_whom_it_concerns() {
     event.has("Ticket holders: 2 Total to refund: €36");
     let unsure = olga.press(&event, "Cancel the event", &[]).await;
     assert_eq!(unsure.status, 400);
-    let cancelled = olga
-        .press(&event, "Cancel the event", &[("sure", "1")])
-        .await;
+    let cancelled = olga.press(&event, "Cancel the event", &[("sure", "1")]).await;
     cancelled.has("Cancelled");
     let end = olga.open(&event.path).await;
     end.has_not("Yes, cancel it permanently");
@@ -582,11 +512,7 @@ async fn one_click_publishes_a_play_on_several_dates() {
     let drafts = olga.press(&more, "Create drafts", &dates).await;
     drafts.has("Dates saved as drafts: 3.");
     let draft = olga.click(&drafts, "Antigone").await;
-    assert_eq!(
-        draft.values("doors")[0][10..],
-        *"T19:15",
-        "the distance stays"
-    );
+    assert_eq!(draft.values("doors")[0][10..], *"T19:15", "the distance stays");
 }
 
 #[tokio::test]
@@ -599,18 +525,10 @@ async fn faults_notes_and_reasons_are_in_the_organizers_language() {
     let twice = "row,number,category\nA,1,Front\nA,1,Front\nA,,Front\n";
     let refused = olga.upload(&hall, &[], ("a.csv", twice.as_bytes())).await;
     assert_eq!(refused.status, 422);
-    assert!(
-        !refused.html.contains("<span lang=\"en\">"),
-        "{}",
-        refused.text()
-    );
+    assert!(!refused.html.contains("<span lang=\"en\">"), "{}", refused.text());
     let brought = olga.upload(&hall, &[], ("a.csv", HALL.as_bytes())).await;
     brought.has("Was wir angenommen haben");
-    assert!(
-        !brought.html.contains("<li lang=\"en\">"),
-        "{}",
-        brought.text()
-    );
+    assert!(!brought.html.contains("<li lang=\"en\">"), "{}", brought.text());
     let preview = olga.open(&hall.path.replace("/hall", "/preview")).await;
     preview.has("Etwas fehlt noch Die Preise fehlen.");
 }

@@ -79,10 +79,7 @@ async fn a_friend_has_the_files_and_the_history_of_a_ticket(placement: Placement
     });
     let scans = json!({"event_id": event, "door": "North", "scans": [scan]});
     let gate = server.token("gate", "gate").await;
-    server
-        .post("/api/v1/gate/scans", &gate, scans)
-        .await
-        .expect(200);
+    server.post("/api/v1/gate/scans", &gate, scans).await.expect(200);
     ben.open(&order).await.has("Used Scanned on");
 
     let page = ann.open(&order).await;
@@ -125,9 +122,7 @@ async fn a_friend_and_the_organizer_see_whose_ticket_and_whose_money_it_is(place
     let organizer = server.token("olga", "organizer").await;
     let own = ("usher_organizer".to_owned(), organizer);
     olga.cookies.extend([own]);
-    let sold = olga
-        .open(&format!("/organizer/orders{}", &order[2..]))
-        .await;
+    let sold = olga.open(&format!("/organizer/orders{}", &order[2..])).await;
     let asked = olga.press(&sold, "Refund", &[("ticket", &*ticket)]).await;
     asked.has("Transferred to ben@example.org");
     asked.has("loses the ticket and is notified by email");
@@ -198,9 +193,7 @@ async fn a_code_that_changes_is_on_the_page_until_it_is_on_paper() {
     let mut olga = Browser::new(shop(&server, None));
     let token = server.token("olga", "organizer").await;
     olga.cookies.insert("usher_organizer".to_owned(), token);
-    let sold = olga
-        .open(&format!("/organizer/orders{}", &order[2..]))
-        .await;
+    let sold = olga.open(&format!("/organizer/orders{}", &order[2..])).await;
     let ticket = sold.values("ticket").first().expect("a ticket").clone();
     let chosen = [("ticket", &*ticket)];
     let ready = olga.press(&sold, "Convert to paper tickets", &chosen).await;

@@ -22,16 +22,8 @@ async fn a_tour_is_planned_on_its_timeline() {
     let timeline = olga.open(&format!("{own}/phases")).await;
     timeline.has("Adding a phase stops that sale at once");
     let dates = olga.open(&format!("{own}/production?night=true")).await;
-    let timeline = olga
-        .press(&dates, "Publish all", &[("date-0", &field(31))])
-        .await;
-    assert_eq!(
-        timeline
-            .html
-            .matches("<h3><a href=\"/organizer/events/")
-            .count(),
-        2
-    );
+    let timeline = olga.press(&dates, "Publish all", &[("date-0", &field(31))]).await;
+    assert_eq!(timeline.html.matches("<h3><a href=\"/organizer/events/").count(), 2);
 
     let (opens, ends) = (field(2), field(3));
     let presale = [
@@ -45,15 +37,9 @@ async fn a_tour_is_planned_on_its_timeline() {
     unconfirmed.has("it would stop the running sale");
     let refused = olga.enter(&unconfirmed, &[("stop_sale", "1")]).await;
     refused.has("The sale has to end after it starts.");
-    let list = olga
-        .enter(&refused, &[("opens_at", &opens), ("ends_at", &ends)])
-        .await;
+    let list = olga.enter(&refused, &[("opens_at", &opens), ("ends_at", &ends)]).await;
     let repeated = olga
-        .upload(
-            &list,
-            &[],
-            ("fans.csv", b"Member no.,Surname\n17,Quill\n017,Quill\n"),
-        )
+        .upload(&list, &[], ("fans.csv", b"Member no.,Surname\n17,Quill\n017,Quill\n"))
         .await;
     repeated.has("Line 3: The entry is the same as in line 2.");
     repeated.has_not("Add to the list");
@@ -61,23 +47,12 @@ async fn a_tour_is_planned_on_its_timeline() {
     let accepted = olga.press(&repeated, "Update preview", &answer).await;
     accepted.has("Entries: 1");
     accepted.has("Lines that repeat an earlier one: 3");
-    assert!(
-        accepted
-            .html
-            .contains("value=\"valid:1:repeated\" selected")
-    );
+    assert!(accepted.html.contains("value=\"valid:1:repeated\" selected"));
     let unclear = olga
-        .upload(
-            &list,
-            &[],
-            ("fans.csv", b"Name,Phone,Card\nAda,555,17\nBen,556,18\n"),
-        )
+        .upload(&list, &[], ("fans.csv", b"Name,Phone,Card\nAda,555,17\nBen,556,18\n"))
         .await;
     unclear.has("Choose the column that has the entries.");
-    let columns = [
-        ("column-3", "column:3:code"),
-        ("column-1", "column:1:last_name"),
-    ];
+    let columns = [("column-3", "column:3:code"), ("column-1", "column:1:last_name")];
     let guessable = olga.press(&unclear, "Update preview", &columns[..1]).await;
     guessable.has("Strangers could guess these member numbers.");
     let preview = olga.press(&guessable, "Update preview", &columns).await;
@@ -106,9 +81,7 @@ async fn a_tour_is_planned_on_its_timeline() {
     let form = olga.open(&format!("{own}/phases?phase={phase}")).await;
     let timeline = olga.press(&form, "Save", &[("opens_at", &ends)]).await;
     timeline.has_not("This phase overlaps");
-    olga.open(&format!("{own}/phases/preview"))
-        .await
-        .has("Fan presale");
+    olga.open(&format!("{own}/phases/preview")).await.has("Fan presale");
 
     for name in ["ada", "ben"] {
         let buyer = server.sign_in(&format!("{name}@example.org")).await;
@@ -123,17 +96,13 @@ async fn a_tour_is_planned_on_its_timeline() {
     assert!(tour.html.contains("Tour, 2 nights"));
     tour.has("Fan presale opens on");
     tour.has("30% of the seats, by ballot 2 registered");
-    olga.click(&tour, "All sources and links")
-        .await
-        .has("No source");
+    olga.click(&tour, "All sources and links").await.has("No source");
     let timeline = olga.tab(&tour, &["Sale phases"]).await;
     timeline.has("2 Registered");
     assert_eq!(olga.tab(&timeline, &["Overview"]).await.path, tour.path);
     // The figures are cached for a moment.
     server.backend.advance(1_000);
-    olga.press(&live, "Pause the sale", &[])
-        .await
-        .has("Resume the sale");
+    olga.press(&live, "Pause the sale", &[]).await.has("Resume the sale");
     let timeline = olga.open(&format!("{own}/phases")).await;
     for _ in 0..2 {
         let admitted = olga
@@ -158,9 +127,7 @@ async fn the_live_page_of_a_tour_controls_its_phase_and_that_of_a_night_its_own_
     let server = TestServer::start().await;
     let start_s = server.now_s();
     let day = |days: u64| text::time(Timestamp((start_s + days * DAY_S) * 1_000));
-    let event = server
-        .event(|it| it["queue"] = json!({"admit_per_minute": 60}))
-        .await;
+    let event = server.event(|it| it["queue"] = json!({"admit_per_minute": 60})).await;
     let mut olga = organizer(&server, "olga").await;
     let path = format!("/organizer/events/{event}/live");
     let before = olga.open(&path).await;
@@ -179,10 +146,7 @@ async fn the_live_page_of_a_tour_controls_its_phase_and_that_of_a_night_its_own_
     assert_eq!(live.status, 422);
     live.has("The rate was not saved");
     live.has("2 people waiting");
-    assert!(
-        live.values("rate").is_empty(),
-        "the night's own room never opens"
-    );
+    assert!(live.values("rate").is_empty(), "the night's own room never opens");
 
     let tour = olga.tab(&live, &["Tour and phases"]).await;
     tour.has("2 people registered");
@@ -215,10 +179,7 @@ async fn the_live_page_of_a_tour_controls_its_phase_and_that_of_a_night_its_own_
     live.has("This rate applies after the last phase has ended.");
     assert_eq!(live.values("rate"), ["60"]);
     let own = [("room", "after_phases"), ("rate", "90")];
-    assert_eq!(
-        olga.press(&live, "Apply", &own).await.values("rate"),
-        ["90"]
-    );
+    assert_eq!(olga.press(&live, "Apply", &own).await.values("rate"), ["90"]);
 
     server
         .patch(&phase_path, &token, json!({"action": "start_sale"}))

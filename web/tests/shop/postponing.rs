@@ -35,10 +35,7 @@ async fn the_list_has_a_festivals_dates_and_shows_it_first_while_it_runs() {
     let server = TestServer::start().await;
     let mut visitor = Browser::new(shop(&server, None));
     festival(&server, "Moor Days", in_july()).await;
-    visitor
-        .open("/")
-        .await
-        .has("Friday 6 July – Saturday 7 July 2040");
+    visitor.open("/").await.has("Friday 6 July – Saturday 7 July 2040");
     let now = server.now_s() * 1_000;
     let running = [now - 20 * HOUR_MS, now + 4 * HOUR_MS].map(Timestamp);
     festival(&server, "Lake Days", running).await;
@@ -81,22 +78,13 @@ async fn an_organizer_postpones_a_festival_after_its_preview() {
     preview.has("Postpone by 8 weeks");
     preview.has("Pass – Early: price ends Thu 5 Jul, 14:00 Thu 30 Aug, 14:00");
     assert!(!preview.html.contains("<b>"));
-    let (_, field) = preview
-        .html
-        .split_once("name=\"move-Tier")
-        .expect("a checkbox");
+    let (_, field) = preview.html.split_once("name=\"move-Tier").expect("a checkbox");
     let field = format!("move-Tier{}", field.split('"').next().expect("its name"));
     for _ in 0..2 {
         let saved = olga.press(&preview, CONFIRM, &[(&field, "")]).await;
         saved.has("Saved. Ticket holders will be notified by email.");
     }
-    let view = server
-        .get(&format!("/api/v1/events/{event}"), "")
-        .await
-        .expect(200);
+    let view = server.get(&format!("/api/v1/events/{event}"), "").await.expect(200);
     assert_eq!(view["days"][1]["starts_at"], "2040-09-01T12:00:00.000Z");
-    assert_eq!(
-        view["areas"][0]["tiers"][0]["until"],
-        "2040-07-05T12:00:00.000Z"
-    );
+    assert_eq!(view["areas"][0]["tiers"][0]["until"], "2040-07-05T12:00:00.000Z");
 }

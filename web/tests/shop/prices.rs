@@ -83,11 +83,7 @@ async fn browsers_write_every_price_as_the_server_does() {
 
 #[tokio::test]
 async fn a_price_is_the_same_on_the_page_in_the_mail_and_in_print() {
-    for (currency, shown) in [
-        ("HUF", "HUF 123.40"),
-        ("JPY", "¥12,340"),
-        ("KWD", "KWD 12.340"),
-    ] {
+    for (currency, shown) in [("HUF", "HUF 123.40"), ("JPY", "¥12,340"), ("KWD", "KWD 12.340")] {
         let server = TestServer::start().await;
         let change = |event: &mut Value| {
             event["currency"] = json!(currency);

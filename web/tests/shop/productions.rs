@@ -15,8 +15,7 @@ async fn date(server: &TestServer, name: &str, in_minutes: u64, section: &str) -
     let change = |event: &mut Value| {
         event["name"] = json!(name);
         event["about"] = json!({"starts_at": start, "time_zone": "Europe/Berlin"});
-        event["sections"] =
-            json!([{"name": section, "rows": 2, "seats_per_row": 8, "price": 3000}]);
+        event["sections"] = json!([{"name": section, "rows": 2, "seats_per_row": 8, "price": 3000}]);
     };
     server.event(change).await
 }
@@ -32,12 +31,8 @@ async fn dates_are_combined_changed_together_and_listed_once() {
     olga.open(&own).await.has_not("All dates");
     let dates = olga.open(&format!("{own}/production")).await;
     let join = "Add to this production";
-    olga.press(&dates, join, &[])
-        .await
-        .has("Choose at least one.");
-    let dates = olga
-        .press(&dates, join, &[("event", &gala), ("event", &tour)])
-        .await;
+    olga.press(&dates, join, &[]).await.has("Choose at least one.");
+    let dates = olga.press(&dates, join, &[("event", &gala), ("event", &tour)]).await;
 
     let mut ann = signed_in(&server, "ann").await;
     let list = ann.open("/").await;
@@ -63,32 +58,19 @@ async fn dates_are_combined_changed_together_and_listed_once() {
     }
 
     let types = olga.open(&format!("{own}/ticket-types")).await;
-    let refused = olga
-        .press(&types, "Add ticket type", &[("name", "Child"), ALL])
-        .await;
+    let refused = olga.press(&types, "Add ticket type", &[("name", "Child"), ALL]).await;
     assert_eq!(refused.status, 422);
-    let results = olga
-        .press(&refused, "Add ticket type", &[("price-0", "12")])
-        .await;
+    let results = olga.press(&refused, "Add ticket type", &[("price-0", "12")]).await;
     results.has("Not changed: This date has other ticket types or categories.");
-    let tour = olga
-        .open(&format!("/organizer/events/{tour}/production"))
-        .await;
-    olga.press(&tour, "Remove this date from the production", &[])
-        .await;
-    olga.press(&results, "Try again", &[])
-        .await
-        .has("Saved for all dates.");
+    let tour = olga.open(&format!("/organizer/events/{tour}/production")).await;
+    olga.press(&tour, "Remove this date from the production", &[]).await;
+    olga.press(&results, "Try again", &[]).await.has("Saved for all dates.");
 
     let prices = olga.open(&format!("{own}/correct")).await;
-    let review = olga
-        .press(&prices, "Review changes", &[("price-0-0", "35")])
-        .await;
+    let review = olga.press(&prices, "Review changes", &[("price-0-0", "35")]).await;
     olga.press(&review, "Apply changes", &[]).await;
     let prices = olga.open(&prices.path).await;
-    let review = olga
-        .press(&prices, "Review changes", &[("price-0-1", "9")])
-        .await;
+    let review = olga.press(&prices, "Review changes", &[("price-0-1", "9")]).await;
     olga.press(&review, "Apply changes", &[ALL]).await;
     let in_shop = format!("/e/{gala}");
     ann.open(&in_shop).await.has("€30 €9");
@@ -106,9 +88,7 @@ async fn dates_are_combined_changed_together_and_listed_once() {
     let types = olga.open(&types.path).await;
     olga.press(&types, "Retire", &[ALL]).await;
     ann.open(&in_shop).await.has_not("Child");
-    let late = ann
-        .press(&checkout, "Pay €70", &[("type", "Child"); 2])
-        .await;
+    let late = ann.press(&checkout, "Pay €70", &[("type", "Child"); 2]).await;
     late.has("This ticket type is no longer sold.");
     late.has_not("Child");
 }
@@ -118,11 +98,9 @@ async fn the_nights_of_a_tour_take_over_price_tiers_and_keep_their_capacities() 
     let server = TestServer::start().await;
     let night = async |day: u8, fields: Value| {
         let change = |event: &mut Value| {
-            event["about"] =
-                json!({"starts_at": format!("2040-07-0{day}T18:00:00Z"), "time_zone": "UTC"});
+            event["about"] = json!({"starts_at": format!("2040-07-0{day}T18:00:00Z"), "time_zone": "UTC"});
             event["ticket_types"] = json!([{"name": "Adult"}, {"name": "Child"}]);
-            event["sections"] =
-                json!([{"name": "Box", "capacity": 9, "price": 900, "type_prices": [400]}]);
+            event["sections"] = json!([{"name": "Box", "capacity": 9, "price": 900, "type_prices": [400]}]);
             for (name, value) in fields.as_object().expect("fields") {
                 event[name] = value.clone();
             }
@@ -135,21 +113,11 @@ async fn the_nights_of_a_tour_take_over_price_tiers_and_keep_their_capacities() 
             {"name": "Regular", "price": price, "type_prices": {"Child": price / 2}},
         ])
     };
-    let floor =
-        |capacity: u32, tiers| json!({"name": "Floor", "capacity": capacity, "tiers": tiers});
-    let parking =
-        |price: u64| json!({"name": "Parking", "kind": "extra", "tiers": [{"price": price}]});
-    let first = night(
-        1,
-        json!({"areas": [floor(100, tiers(4500, 1)), parking(700)]}),
-    )
-    .await;
+    let floor = |capacity: u32, tiers| json!({"name": "Floor", "capacity": capacity, "tiers": tiers});
+    let parking = |price: u64| json!({"name": "Parking", "kind": "extra", "tiers": [{"price": price}]});
+    let first = night(1, json!({"areas": [floor(100, tiers(4500, 1)), parking(700)]})).await;
     let areas = [floor(50, tiers(4000, 7)), parking(500)];
-    let second = night(
-        2,
-        json!({"date_of": first, "night_of": first, "areas": areas}),
-    )
-    .await;
+    let second = night(2, json!({"date_of": first, "night_of": first, "areas": areas})).await;
     let sections = json!([
         {"name": "Box", "capacity": 9, "price": 900, "type_prices": [400]},
         {"name": "Floor", "capacity": 70, "price": 4000, "type_prices": [2000]},
@@ -164,29 +132,16 @@ async fn the_nights_of_a_tour_take_over_price_tiers_and_keep_their_capacities() 
     night(5, json!({"night_of": first})).await;
 
     let mut olga = organizer(&server, "olga").await;
-    let nights = olga
-        .open(&format!("/organizer/events/{first}/production"))
-        .await;
+    let nights = olga.open(&format!("/organizer/events/{first}/production")).await;
     assert!(nights.html.contains(r#"name="night" value="1" checked"#));
-    assert_eq!(
-        nights
-            .html
-            .matches("This night is not in the production")
-            .count(),
-        1
-    );
+    assert_eq!(nights.html.matches("This night is not in the production").count(), 1);
     let results = olga
         .press(&nights, "Overwrite other dates", &[("settings", "prices")])
         .await;
     results.has("Not changed: This date has other tickets, extras or ticket types.");
     assert_eq!(results.html.matches("Not changed:").count(), 1);
 
-    let view = async |id: &str| {
-        server
-            .get(&format!("/api/v1/events/{id}"), "")
-            .await
-            .expect(200)
-    };
+    let view = async |id: &str| server.get(&format!("/api/v1/events/{id}"), "").await.expect(200);
     let (second, plain) = (view(&second).await, view(&plain).await);
     for (date, capacity, day) in [(&second, 50, "07"), (&plain, 70, "03")] {
         let floor = &date["areas"][0];
@@ -205,10 +160,7 @@ async fn the_copy_of_a_single_event_with_a_presale_is_not_a_night_by_default() {
     let server = TestServer::start().await;
     let about = json!({"starts_at": "2040-07-01T18:00:00Z", "time_zone": "UTC"});
     let gala = server.event(|it| it["about"] = about).await;
-    let (mut olga, own) = (
-        organizer(&server, "olga").await,
-        format!("/organizer/events/{gala}"),
-    );
+    let (mut olga, own) = (organizer(&server, "olga").await, format!("/organizer/events/{gala}"));
     let timeline = olga.open(&format!("{own}/phases")).await;
     let at = |days: u64| text::time(Timestamp((server.now_s() + days * 86_400) * 1_000));
     let (opens, ends) = (at(2), at(3));
@@ -258,21 +210,14 @@ async fn copied_prices_neither_end_nor_reopen_a_sale() {
     date(4, of, "Student", tiers("Early bird", 2, 2000, "Student")).await;
 
     let mut olga = organizer(&server, "olga").await;
-    let types = olga
-        .open(&format!("/organizer/events/{first}/ticket-types"))
-        .await;
+    let types = olga.open(&format!("/organizer/events/{first}/ticket-types")).await;
     olga.press(&types, "Retire", &[]).await;
     let mut copy_from = async |id: &str| {
-        let page = olga
-            .open(&format!("/organizer/events/{id}/production"))
-            .await;
+        let page = olga.open(&format!("/organizer/events/{id}/production")).await;
         let prices = [("settings", "prices")];
         let results = olga.press(&page, "Overwrite other dates", &prices).await;
         let count = |text: &str| results.html.matches(text).count();
-        (
-            count("Not changed:"),
-            count("This date has other price tiers."),
-        )
+        (count("Not changed:"), count("This date has other price tiers."))
     };
     let tiers_of = async |id: &str| {
         let event = server.get(&format!("/api/v1/events/{id}"), "").await;
@@ -302,9 +247,7 @@ async fn the_details_of_an_event_that_has_begun_are_corrected_except_its_start()
     olga.press(&details, "Save", &[("description", "Bring boots")])
         .await
         .has("Saved.");
-    let moved = olga
-        .press(&details, "Save", &[("starts", "2099-01-01T20:00")])
-        .await;
+    let moved = olga.press(&details, "Save", &[("starts", "2099-01-01T20:00")]).await;
     moved.has("The event has begun, so its start cannot be changed.");
 }
 
@@ -318,10 +261,7 @@ async fn reports_offer_the_production_and_uncombined_events_with_the_same_title(
     let single = date(&server, "Medea", 5_000, "Stalls").await;
     let token = server.token("olga", "organizer").await;
     for (event, original) in [(&gala, &first), (&last, &revival)] {
-        let (path, join) = (
-            format!("/api/v1/events/{event}"),
-            json!({"date_of": original}),
-        );
+        let (path, join) = (format!("/api/v1/events/{event}"), json!({"date_of": original}));
         server.patch(&path, &token, join).await.expect(200);
     }
     let mut olga = organizer(&server, "olga").await;
@@ -348,20 +288,13 @@ async fn an_events_page_links_its_production_or_else_uncombined_events_with_its_
         (&second, json!({"date_of": first}), [true, false]),
     ] {
         let path = format!("/api/v1/events/{event}");
-        server
-            .patch(&path, &token, change.clone())
-            .await
-            .expect(200);
+        server.patch(&path, &token, change.clone()).await.expect(200);
         // The list may be a minute old.
         server.backend.advance(60_000);
         let page = ann.open(&format!("/e/{first}")).await;
         for (other, is_linked) in [&second, &gala].into_iter().zip(linked) {
             let link = format!("href=\"{}\"", crate::readable_path(&server, other).await);
-            assert_eq!(
-                page.html.contains(&link),
-                is_linked,
-                "{link} after {change}"
-            );
+            assert_eq!(page.html.contains(&link), is_linked, "{link} after {change}");
         }
     }
 }

@@ -19,9 +19,7 @@ async fn a_person_buys_from_the_list_of_events_to_the_tickets() {
     event.has("Stalls");
     event.has("€42.50");
     let seats = ann.click(&event, "Choose seats").await;
-    let found = ann
-        .press(&seats, "Find best seats", &[("count", "2")])
-        .await;
+    let found = ann.press(&seats, "Find best seats", &[("count", "2")]).await;
     found.has("We found these seats for you");
     found.has("2 tickets, €68 each €136");
     let checkout = ann.click(&found, "Keep these seats").await;
@@ -31,11 +29,7 @@ async fn a_person_buys_from_the_list_of_events_to_the_tickets() {
     let tickets = ann.press(&checkout, "Pay €136", &[]).await;
     tickets.has("Your tickets are confirmed");
     tickets.has("€136 was paid.");
-    assert_eq!(
-        tickets.html.matches("<svg").count(),
-        2,
-        "a code for each ticket"
-    );
+    assert_eq!(tickets.html.matches("<svg").count(), 2, "a code for each ticket");
     assert_eq!(server.gateway.count(ProviderState::Captured), 1);
 }
 
@@ -79,14 +73,8 @@ async fn seats_and_standing_places_are_chosen_in_the_list() {
             .html
             .contains("aria-label=\"Stalls, Row\u{a0}3, Seat\u{a0}4, €68\"")
     );
-    ann.press(&seats, "Reserve seats", &[])
-        .await
-        .has("No seats selected.");
-    let wanted = [
-        ("seat", "Stalls-3-4"),
-        ("seat", "Stalls-3-5"),
-        ("standing-Floor", "1"),
-    ];
+    ann.press(&seats, "Reserve seats", &[]).await.has("No seats selected.");
+    let wanted = [("seat", "Stalls-3-4"), ("seat", "Stalls-3-5"), ("standing-Floor", "1")];
     let checkout = ann.press(&seats, "Reserve seats", &wanted).await;
     checkout.has("Row 3 Seat 5");
     checkout.has("1 × Floor €15");
@@ -108,9 +96,7 @@ async fn who_comes_second_gets_neighbouring_seats_with_one_more_click() {
     let path = format!("/e/{event}/seats");
     let (of_ann, of_ben) = (ann.open(&path).await, ben.open(&path).await);
     let wanted = [("seat", "Stalls-3-4"), ("seat", "Stalls-3-5")];
-    ann.press(&of_ann, "Reserve seats", &wanted)
-        .await
-        .has("Reserved until");
+    ann.press(&of_ann, "Reserve seats", &wanted).await.has("Reserved until");
     let refused = ben.press(&of_ben, "Reserve seats", &wanted).await;
     assert_eq!(refused.status, 409);
     refused.has("Those seats are no longer available.");
@@ -127,12 +113,8 @@ async fn after_a_declined_card_the_seats_are_kept_and_another_card_pays_once() {
     let mut ann = signed_in(&server, "ann").await;
     let seats = ann.open(&format!("/e/{event}/seats")).await;
     let checkout = ann.find(&seats, &[]).await;
-    let declined = ann
-        .press(&checkout, "Pay €136", &[("method", "pm_decline")])
-        .await;
-    declined.has(
-        "The payment did not go through. Nothing was charged, and your tickets are still reserved.",
-    );
+    let declined = ann.press(&checkout, "Pay €136", &[("method", "pm_decline")]).await;
+    declined.has("The payment did not go through. Nothing was charged, and your tickets are still reserved.");
     let paid = ann.press(&declined, "Pay €136", &[]).await;
     paid.has("Your tickets are confirmed");
     assert_eq!(server.gateway.count(ProviderState::Captured), 1);
@@ -158,10 +140,7 @@ async fn when_the_time_is_over_nothing_was_charged_and_the_same_seats_are_one_cl
     let mut ann = signed_in(&server, "ann").await;
     let seats = ann.open(&format!("/e/{event}/seats")).await;
     let checkout = ann.find(&seats, &[]).await;
-    let (_, then) = checkout
-        .html
-        .split_once("data-then=\"")
-        .expect("a page that follows");
+    let (_, then) = checkout.html.split_once("data-then=\"").expect("a page that follows");
     let then = then.split('"').next().expect("a value").to_owned();
     server.backend.advance(601_000);
     let late = ann.press(&checkout, "Pay €136", &[]).await;
@@ -209,10 +188,7 @@ async fn the_waiting_room_leads_to_the_seats() {
     let organizer = server.token("olga", "organizer").await;
     let mut event = test_server::server::example();
     with_queue(&mut event);
-    let created = server
-        .post("/api/v1/events", &organizer, event)
-        .await
-        .expect(201);
+    let created = server.post("/api/v1/events", &organizer, event).await.expect(201);
     let event = created["event_id"].as_str().expect("an id");
     let mut ann = signed_in(&server, "ann").await;
     let page = ann.open(&format!("/e/{event}")).await;

@@ -43,14 +43,10 @@ async fn a_visitor_joins_with_an_address_and_enters_a_code_when_the_turn_is_near
     let without_cookies = bob.open(&typo.path).await;
     without_cookies.has("Your browser does not accept cookies.");
     let again = ann.click(&typo, "Change").await;
-    ann.press(&again, JOIN, &[("email", "ann@example.org")])
-        .await;
+    ann.press(&again, JOIN, &[("email", "ann@example.org")]).await;
     // The same address keeps its position.
-    let waiting = ann
-        .press(&again, JOIN, &[("email", "ann@example.org")])
-        .await;
-    bob.press(&form, JOIN, &[("email", "bob@example.org")])
-        .await;
+    let waiting = ann.press(&again, JOIN, &[("email", "ann@example.org")]).await;
+    bob.press(&form, JOIN, &[("email", "bob@example.org")]).await;
     assert_eq!(server.backend.copy().2.mails_waiting(), 0);
     let early = ann.press(&waiting, "Verify my address now", &[]).await;
     early.has("Your code is sent after those of people whose turn is near.");
@@ -69,9 +65,7 @@ async fn a_visitor_joins_with_an_address_and_enters_a_code_when_the_turn_is_near
     // Another tab requests a code for its own page.
     let other = ann.open("/signin?return_to=/my").await;
     ann.press(&other, "Send me a code", &[]).await;
-    let verified = ann
-        .press(&sent, "Continue", &[("code", &code(&server).await)])
-        .await;
+    let verified = ann.press(&sent, "Continue", &[("code", &code(&server).await)]).await;
     assert!(verified.path.contains(&event), "{}", verified.path);
     verified.has_not("You joined as");
     server.backend.advance(CALL_GRACE_MS);
@@ -97,9 +91,7 @@ async fn a_visitor_joins_with_an_address_and_enters_a_code_when_the_turn_is_near
 
     server.backend.advance(LATE_VERIFICATION_MS);
     let lapsed = wait(&server, &mut bob, &event, "Your place has expired.").await;
-    bob.press(&lapsed, JOIN, &[])
-        .await
-        .has("You joined as bob@example.org");
+    bob.press(&lapsed, JOIN, &[]).await.has("You joined as bob@example.org");
 
     // The link in the email verifies the position in a browser without its cookie.
     let due = wait(&server, &mut bob, &event, "Verify your email address").await;
@@ -126,10 +118,7 @@ async fn a_visitor_who_has_to_sign_in_first_is_told_so_and_keeps_the_typed_addre
     let mut ann = Browser::new(shop(&server, None));
     let form = ann.open(&format!("/e/{event}/queue")).await;
     let olga = server.token("olga", "organizer").await;
-    let (sale, choice) = (
-        format!("/api/v1/events/{event}/sale"),
-        json!({"verify_at_turn": false}),
-    );
+    let (sale, choice) = (format!("/api/v1/events/{event}/sale"), json!({"verify_at_turn": false}));
     server.patch(&sale, &olga, choice).await.expect(200);
     let sign_in = ann.press(&form, JOIN, &[("email", "ann@example.org")]);
     let sign_in = sign_in.await;

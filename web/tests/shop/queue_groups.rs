@@ -50,20 +50,10 @@ async fn join(server: &TestServer, room: &str, email: &str, button: &str) -> (Br
     (browser, page)
 }
 
-async fn crowd(
-    server: &TestServer,
-    room: &str,
-    host: &str,
-    count: u8,
-    button: &str,
-) -> Vec<Browser> {
+async fn crowd(server: &TestServer, room: &str, host: &str, count: u8, button: &str) -> Vec<Browser> {
     let mut browsers = Vec::new();
     for number in 0..count {
-        browsers.push(
-            join(server, room, &format!("p{number}@{host}"), button)
-                .await
-                .0,
-        );
+        browsers.push(join(server, room, &format!("p{number}@{host}"), button).await.0);
     }
     browsers
 }
@@ -105,10 +95,7 @@ fn moved(pages: &[Page]) -> Vec<&Page> {
 async fn buyers_and_the_organizer_see_a_large_group_before_and_after_the_draw() {
     let server = server().await;
     let event = event(&server, false).await;
-    let (room, live) = (
-        format!("/e/{event}/queue"),
-        format!("/organizer/events/{event}/live"),
-    );
+    let (room, live) = (format!("/e/{event}/queue"), format!("/organizer/events/{event}/live"));
     let mut olga = organizer(&server, "olga").await;
     let (_, at_provider) = join(&server, &event, "ann@gmail.com", JOIN).await;
     at_provider.has_not("email domain");
@@ -132,19 +119,14 @@ async fn buyers_and_the_organizer_see_a_large_group_before_and_after_the_draw() 
     page.has("firm.example 8 entries: 6 in the ordinary order, 2 at the back.");
     page.has_not("family.example");
     // The script asks for the groups only now and then.
-    olga.open(&format!("{live}?refresh=true"))
-        .await
-        .has_not("firm.example");
+    olga.open(&format!("{live}?refresh=true")).await.has_not("firm.example");
     olga.open(&format!("{live}?refresh=true&slow=true"))
         .await
         .has("firm.example");
 
     let page = olga.press(&page, "Exempt", &[]).await;
     page.has("firm.example Exempt. All 8 entries are in the ordinary order.");
-    people[0]
-        .open(&room)
-        .await
-        .has("The organizer has exempted it");
+    people[0].open(&room).await.has("The organizer has exempted it");
     let open = olga.press(&page, "Remove the exemption", &[]).await;
     open.has("2 at the back");
     let records = server.backend.copy().1.audit_log().about("firm.example");
@@ -205,9 +187,7 @@ async fn a_typed_domain_is_understood_or_refused_with_its_reason() {
     }
     let mut people = crowd(&server, &event, "bücher.example", 7, JOIN).await;
     let path = format!("/api/v1/events/{event}/queue/groups");
-    let list = server
-        .get(&path, &server.token("olga", "organizer").await)
-        .await;
+    let list = server.get(&path, &server.token("olga", "organizer").await).await;
     let list = list.expect(200);
     let largest = json!({"domain": "bücher.example", "entries": 7, "kept": 7, "is_exempt": true});
     assert_eq!(list["groups"][0], largest);
@@ -228,10 +208,7 @@ async fn a_ballot_has_its_own_groups_on_the_page_of_the_tour() {
         format!("/api/v1/events/{event}/phases"),
         server.token("olga", "organizer").await,
     );
-    let created = server
-        .keyed(&path, &token, "ballot", ballot)
-        .await
-        .expect(201);
+    let created = server.keyed(&path, &token, "ballot", ballot).await.expect(201);
     let phase = created["phase_id"].as_str().expect("an id");
     let mut people = crowd(&server, phase, "firm.example", 7, REGISTER).await;
     let registered = people[0].open(&format!("/e/{phase}/queue")).await;
@@ -247,9 +224,7 @@ async fn a_ballot_has_its_own_groups_on_the_page_of_the_tour() {
     olga.press(&page, EXEMPT, &[("domain", "?")])
         .await
         .has("Enter one domain");
-    let saved = olga
-        .press(&page, EXEMPT, &[("domain", "school.example")])
-        .await;
+    let saved = olga.press(&page, EXEMPT, &[("domain", "school.example")]).await;
     saved.has("school.example Exempt. No entries.");
     let path = format!("/api/v1/events/{phase}/queue/groups");
     let stranger = server.token("oscar", "organizer").await;
@@ -270,9 +245,7 @@ async fn a_second_spelling_is_explained_and_leads_to_the_position_of_the_first()
     join(&server, &event, "ann@family.example", JOIN).await;
     let (mut browser, refused) = join(&server, &event, "ann+2@family.example", JOIN).await;
     refused.has("This mailbox has already joined.");
-    let form = browser
-        .click(&refused, "Sign in with another email address")
-        .await;
+    let form = browser.click(&refused, "Sign in with another email address").await;
     let joined = sign_in(&server, &mut browser, &form, "ann@family.example").await;
     joined.has("You are the only one so far with your email domain");
 }
@@ -315,9 +288,5 @@ fn the_scripts_that_check_a_draw_pass_their_tests() {
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/draw/steps.test.mjs");
     let run = Command::new(node).args(["--test", file]).output();
     let run = run.expect("node runs");
-    assert!(
-        run.status.success(),
-        "{}",
-        String::from_utf8_lossy(&run.stdout)
-    );
+    assert!(run.status.success(), "{}", String::from_utf8_lossy(&run.stdout));
 }

@@ -26,11 +26,7 @@ async fn a_buyer_finds_the_receipt_and_adds_the_address_of_a_company() {
     let page = olga.open(&own).await;
     let page = olga.tab(&page, &["Prices", "Tax"]).await;
     // Tax without a reason, and a country that is none.
-    let wrong = [
-        ("rate-0", "0 %"),
-        ("country", "Germany"),
-        ("town", "Lindhaven"),
-    ];
+    let wrong = [("rate-0", "0 %"), ("country", "Germany"), ("town", "Lindhaven")];
     let refused = olga.press(&page, "Save", &wrong).await;
     assert_eq!(refused.status, 422);
     refused.has("Receipts without tax must state the reason.");
@@ -54,9 +50,7 @@ async fn a_buyer_finds_the_receipt_and_adds_the_address_of_a_company() {
     let tickets = ann.press(&back, "Pay €136", &[]).await;
     let receipts = ann.click(&tickets, "Receipt and invoice").await;
     receipts.has("€136");
-    let pdf = ann
-        .open(&format!("{}.pdf", receipts.path.trim_end_matches('s')))
-        .await;
+    let pdf = ann.open(&format!("{}.pdf", receipts.path.trim_end_matches('s'))).await;
     assert_eq!(pdf.header("content-type"), "application/pdf");
     let company = [
         ("company", "Ost & <Sons>"),
@@ -69,9 +63,7 @@ async fn a_buyer_finds_the_receipt_and_adds_the_address_of_a_company() {
     assert_eq!(refused.status, 422);
     refused.has("Please check this field.");
     assert_eq!(refused.values("company"), ["Ost & <Sons>"]);
-    let saved = ann
-        .press(&refused, "Save address", &[("country", "AT")])
-        .await;
+    let saved = ann.press(&refused, "Save address", &[("country", "AT")]).await;
     saved.has("Billing address saved.");
     saved.has("Cancelled receipt");
     saved.has("for accounting software (XML)");
@@ -87,9 +79,7 @@ async fn a_buyer_finds_the_receipt_and_adds_the_address_of_a_company() {
     assert_eq!(saved.values("town"), ["Graz"]);
     let pdf = olga.open(&format!("{order}/receipt.pdf")).await;
     assert_eq!(pdf.header("content-type"), "application/pdf");
-    let replaced = olga
-        .press(&saved, "Save address", &[("town", "Linz")])
-        .await;
+    let replaced = olga.press(&saved, "Save address", &[("town", "Linz")]).await;
     replaced.has("Cancelled invoice");
     replaced.has("Cancellation");
 }
@@ -125,12 +115,7 @@ async fn a_draft_keeps_its_tax_until_it_is_published() {
     assert_eq!(tax.values("town"), ["Lindhaven"], "as the house has it");
     let rates = [
         &SELLER[..],
-        &[
-            ("rate-0", "19"),
-            ("rate-1", "7"),
-            ("fee", "1,50"),
-            ("rate-fee", "19"),
-        ],
+        &[("rate-0", "19"), ("rate-1", "7"), ("fee", "1,50"), ("rate-fee", "19")],
     ];
     let prices = olga.press(&tax, "Save", &rates.concat()).await;
     assert!(prices.path.ends_with("/prices"), "{}", prices.path);

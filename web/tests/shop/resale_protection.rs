@@ -90,8 +90,7 @@ async fn all_nights_of_a_tour_are_protected_together() {
     let stale = olga.open(&path).await;
     let refused = olga.enter(&stale, &[("personal", "")]).await;
     refused.has("Turn that off first.");
-    olga.enter(&stale, &[("protect", ""), ("dates", "all")])
-        .await;
+    olga.enter(&stale, &[("protect", ""), ("dates", "all")]).await;
     are_protected(false);
     // A colleague's page from before does not turn it on again, and one from now does not turn it off.
     olga.enter(&stale, &[("description", "Loud")]).await;
@@ -109,10 +108,8 @@ async fn a_buyer_reads_the_terms_before_paying_and_cannot_edit_the_name() {
     let server = TestServer::start().await;
     let event = server
         .event(|event| {
-            event["about"] =
-                json!({"starts_at": "2030-03-15T19:00:00Z", "resale_protection": true});
-            event["sections"] =
-                json!([{"name": "A", "rows": 2, "seats_per_row": 10, "price": 5000}]);
+            event["about"] = json!({"starts_at": "2030-03-15T19:00:00Z", "resale_protection": true});
+            event["sections"] = json!([{"name": "A", "rows": 2, "seats_per_row": 10, "price": 5000}]);
         })
         .await;
     let mut ann = signed_in(&server, "ann").await;
@@ -143,10 +140,8 @@ async fn a_refused_change_of_the_protection_leaves_nothing_behind() {
     let server = TestServer::start().await;
     let event = server
         .event(|event| {
-            event["about"] =
-                json!({"starts_at": "2030-03-15T19:00:00Z", "time_zone": "Europe/Berlin"});
-            event["sections"] =
-                json!([{"name": "A", "rows": 2, "seats_per_row": 10, "price": 6800}]);
+            event["about"] = json!({"starts_at": "2030-03-15T19:00:00Z", "time_zone": "Europe/Berlin"});
+            event["sections"] = json!([{"name": "A", "rows": 2, "seats_per_row": 10, "price": 6800}]);
         })
         .await;
     signed_in(&server, "ann").await.buy(&event).await;
@@ -161,9 +156,7 @@ async fn a_refused_change_of_the_protection_leaves_nothing_behind() {
         let refused = olga.enter(&form, &[PROTECT, ("name", name)]).await;
         assert_eq!(refused.status, 422);
         refused.has(why);
-        let saved = olga
-            .enter(&refused, &[("protect", ""), ("name", "Play")])
-            .await;
+        let saved = olga.enter(&refused, &[("protect", ""), ("name", "Play")]).await;
         assert_eq!(saved.status, 200);
         assert_eq!(rules().await, before);
     }
@@ -172,9 +165,7 @@ async fn a_refused_change_of_the_protection_leaves_nothing_behind() {
     let preview = first_step(&mut olga, "", &[PROTECT]).await;
     let refused = edit(&mut olga, &preview, "", &[("protect", ""), ("zone", "?")]).await;
     assert_eq!(refused.status, 422);
-    let saved = olga
-        .enter(&refused, &[PROTECT, ("zone", "Europe/Berlin")])
-        .await;
+    let saved = olga.enter(&refused, &[PROTECT, ("zone", "Europe/Berlin")]).await;
     assert_eq!(saved.status, 200);
 }
 
@@ -189,8 +180,7 @@ async fn buyers_learn_before_paying_which_tickets_cannot_be_resold() {
     let balcony = json!({"name": "Balcony", "capacity": 30, "tiers": [{"price": 2000}]});
     let protected = async |areas: serde_json::Value| {
         let change = |event: &mut serde_json::Value| {
-            event["about"] =
-                json!({"starts_at": "2030-03-15T19:00:00Z", "resale_protection": true});
+            event["about"] = json!({"starts_at": "2030-03-15T19:00:00Z", "resale_protection": true});
             event["sections"] = json!([]);
             event["areas"] = areas;
         };
@@ -205,12 +195,7 @@ async fn buyers_learn_before_paying_which_tickets_cannot_be_resold() {
     let (early, plain) = (("standing-Floor", "1"), ("standing-Balcony", "1"));
     for (buyer, chosen, warning, is_promised) in [
         ("ben", &[early][..], Some(NEITHER), false),
-        (
-            "cat",
-            &[early, plain],
-            Some("cannot be resold: Floor."),
-            true,
-        ),
+        ("cat", &[early, plain], Some("cannot be resold: Floor."), true),
         ("dan", &[plain], None, true),
     ] {
         let mut buyer = signed_in(&server, buyer).await;

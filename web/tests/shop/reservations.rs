@@ -28,13 +28,7 @@ pub async fn as_clerk(server: &TestServer, path: String, body: Value, status: u1
 pub async fn reserve(server: &TestServer, event: &str, tickets: Value) -> Value {
     let until = text::time(Timestamp((server.now_s() + 86_400) * 1_000));
     let wanted = json!({"name": "7b", "email": TEACHER, "tickets": tickets, "until": until});
-    as_clerk(
-        server,
-        format!("/api/v1/events/{event}/reservations"),
-        wanted,
-        201,
-    )
-    .await
+    as_clerk(server, format!("/api/v1/events/{event}/reservations"), wanted, 201).await
 }
 
 pub async fn teacher(server: &TestServer) -> Browser {
@@ -75,26 +69,17 @@ async fn the_first_link_reaches_the_reservation_after_a_choice_in_the_shop_and_a
     }
     let olga = server.token("olga", "organizer").await;
     let first = link.replace("/o/", "/api/v1/orders/");
-    server
-        .get(&first, &olga)
-        .await
-        .refused(404, "ORDER_UNKNOWN");
+    server.get(&first, &olga).await.refused(404, "ORDER_UNKNOWN");
 
     let page = browser.open(&link).await;
     browser.press(&page, "Yes, release all tickets", &[]).await;
-    browser
-        .open(&page.path)
-        .await
-        .has("Your reservation was cancelled");
+    browser.open(&page.path).await.has("Your reservation was cancelled");
     let sale = format!("/api/v1/events/{event}/sale");
     server
         .patch(&sale, &olga, json!({"action": "cancel"}))
         .await
         .expect(200);
-    browser
-        .open(&page.path)
-        .await
-        .has("The event is cancelled.");
+    browser.open(&page.path).await.has("The event is cancelled.");
     browser.cookies.insert("usher_organizer".to_owned(), olga);
     let tab = format!("/organizer/events/{event}/reservations");
     browser.open(&tab).await.has("its reservations have ended");
@@ -107,8 +92,7 @@ async fn pages_name_the_complimentary_ticket_and_the_missing_answer() {
     let about = json!({"questions": [{"kind": "text", "text": "Postcode", "per_order": true}]});
     let (mut olga, counter) = counter_with(&server, about).await;
     let event = counter.split('/').nth(3).expect("an id");
-    let class =
-        json!([{"ticket_type": "Reduced", "count": 2}, {"count": 1, "complimentary": true}]);
+    let class = json!([{"ticket_type": "Reduced", "count": 2}, {"count": 1, "complimentary": true}]);
     let order = reserve(&server, event, class).await;
     let (mut teacher, link) = (teacher(&server).await, format!("/o/{}", id(&order)));
     let checkout = teacher.open(&link).await;
@@ -119,10 +103,7 @@ async fn pages_name_the_complimentary_ticket_and_the_missing_answer() {
     paid.has(MISSING);
 
     let form = olga.click(&paid, "Enter the answers").await;
-    let asked = server
-        .get(&format!("/api/v1/events/{event}"), "")
-        .await
-        .expect(200);
+    let asked = server.get(&format!("/api/v1/events/{event}"), "").await.expect(200);
     let question = asked["about"]["questions"][0]["id"].as_str();
     let field = format!("o.{}", question.expect("an id"));
     olga.enter(&form, &[(&field, "24103")]).await;
@@ -153,9 +134,7 @@ async fn an_expired_reservation_is_found_renewed_and_paid() {
     let number = order["number"].as_str().expect("a number");
     let found = olga.open(&format!("/organizer/orders?text={number}")).await;
     found.has("reservation expired");
-    let page = olga
-        .open(&format!("/organizer/orders/{}", id(&order)))
-        .await;
+    let page = olga.open(&format!("/organizer/orders/{}", id(&order))).await;
     page.has("This reservation has expired");
     let form = olga.click(&page, "Renew reservation").await;
     let renewed = olga.press(&form, "Renew reservation", &[]).await;

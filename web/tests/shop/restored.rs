@@ -62,11 +62,7 @@ impl World {
         let outside = Arc::default();
         let server = start(LocalBackend::new(SHARDS), &outside).await;
         let event = theatre(&server).await;
-        Self {
-            server,
-            outside,
-            event,
-        }
+        Self { server, outside, event }
     }
 
     /// Returns the id of the order. The provider lists all payments with the time of the last one.
@@ -78,8 +74,7 @@ impl World {
     }
 
     async fn buy_as(&self, name: &str, seats: &[&str]) -> String {
-        self.buy(&self.server.token(name, "buyer").await, seats)
-            .await
+        self.buy(&self.server.token(name, "buyer").await, seats).await
     }
 
     /// Takes a backup, and lets four minutes pass.
@@ -127,22 +122,14 @@ async fn an_admin_sees_the_losses_decides_one_order_resumes_and_decides_the_othe
     *provider.refunds.lock().expect("no panics") = vec![GatewayAnswer::Refused { reason }];
     let token = world.server.token("olga", "organizer").await;
     let refund = format!("/api/v1/orders/{owed}/refund");
-    world
-        .server
-        .post(&refund, &token, json!({}))
-        .await
-        .expect(202);
+    world.server.post(&refund, &token, json!({})).await.expect(202);
     assert_eq!(world.refund_calls().await, 1);
     let whole = world.buy_as("dora", &["Circle-2-1", "Circle-2-2"]).await;
     let carl = world.server.sign_in("carl@example.org").await;
     let backup = world.back_up();
     let lost = world.buy(&carl, &["Stalls-3-1"]).await;
     let refund = format!("/api/v1/orders/{whole}/refund");
-    world
-        .server
-        .post(&refund, &token, json!({}))
-        .await
-        .expect(202);
+    world.server.post(&refund, &token, json!({})).await.expect(202);
     assert_eq!(world.refund_calls().await, 2);
     provider.refund_in_dashboard(&refunded, 6_800);
     world.restore(&backup).await;
@@ -177,15 +164,9 @@ async fn an_admin_sees_the_losses_decides_one_order_resumes_and_decides_the_othe
     assert_eq!(world.refunded(&lost), 6_800);
     let order = format!("/api/v1/orders/{refunded}");
     let order = world.server.get(&order, &token).await.expect(200);
-    assert_eq!(
-        order["seats"].as_array().expect("seats").len(),
-        1,
-        "{order}"
-    );
+    assert_eq!(order["seats"].as_array().expect("seats").len(), 1, "{order}");
     assert_eq!(order["seats"][0]["seat_id"], "Stalls-1-1");
-    let again = olga
-        .press(&page, "Save decisions", &[(&tickets, "0")])
-        .await;
+    let again = olga.press(&page, "Save decisions", &[(&tickets, "0")]).await;
     again.has("has already been decided");
 
     let home = olga.open("/organizer").await;
@@ -201,9 +182,7 @@ async fn an_admin_sees_the_losses_decides_one_order_resumes_and_decides_the_othe
     assert_eq!(world.refunded(&refunded), 6_800);
     assert_eq!(world.refunded(&owed), 0);
     let records = world.server.context.backend.audit_records(&owed);
-    let decided = records
-        .iter()
-        .filter(|it| it.entry.action == "order.decide_restore");
+    let decided = records.iter().filter(|it| it.entry.action == "order.decide_restore");
     let about: Vec<_> = decided.map(|it| it.entry.about.clone()).collect();
     assert_eq!(about, [format!("{owed}: paid out")]);
 }
@@ -267,10 +246,7 @@ async fn without_the_provider_the_page_claims_nothing_and_resuming_leaves_the_sa
     let page = olga.press(&page, "Resume anyway", &[]).await;
     page.has("The shop is open again");
     let event = format!("/api/v1/events/{}", world.event);
-    assert_eq!(
-        world.server.get(&event, "").await.expect(200)["sale"],
-        "paused"
-    );
+    assert_eq!(world.server.get(&event, "").await.expect(200)["sale"], "paused");
 }
 
 #[tokio::test(start_paused = true)]
@@ -295,9 +271,7 @@ async fn with_several_houses_only_operators_see_the_losses_and_buyers_see_that_i
         let (decide, resume) = (format!("{API}/decisions/{lost}"), format!("{API}/resume"));
         let answers = [
             server.get(API, &token).await,
-            server
-                .post(&decide, &token, json!({"answer": "paid_out"}))
-                .await,
+            server.post(&decide, &token, json!({"answer": "paid_out"})).await,
             server.post(&resume, &token, json!({"force": true})).await,
         ];
         for answer in answers {
@@ -313,21 +287,14 @@ async fn with_several_houses_only_operators_see_the_losses_and_buyers_see_that_i
 
     let token = server.token("oskar", "operator").await;
     let mut operator = Browser::new(shop(server, None));
-    operator
-        .cookies
-        .insert("usher_organizer".to_owned(), token.clone());
+    operator.cookies.insert("usher_organizer".to_owned(), token.clone());
     operator.open("/organizer").await.has("carl@example.org");
     let resume = format!("{API}/resume");
-    let invalid = server
-        .post(&resume, &token, json!({"fingerprint": "?"}))
-        .await;
+    let invalid = server.post(&resume, &token, json!({"fingerprint": "?"})).await;
     assert_eq!(invalid.json()["field"], "fingerprint");
     let list = server.get(API, &token).await.expect(200);
     let seen = json!({"fingerprint": list["losses"]["fingerprint"]});
     assert_eq!(server.post(&resume, &token, seen).await.status, 204);
-    assert_eq!(
-        server.get(API, &token).await.expect(200)["losses"],
-        json!(null)
-    );
+    assert_eq!(server.get(API, &token).await.expect(200)["losses"], json!(null));
     buyer.open(&event).await.has("The Night Ferry");
 }

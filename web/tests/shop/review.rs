@@ -44,9 +44,7 @@ async fn a_refund_to_a_reseller_needs_a_yes() {
     let mut olga = Browser::new(shop(&server, None));
     let token = server.token("olga", "organizer").await;
     olga.cookies.insert("usher_organizer".to_owned(), token);
-    let page = olga
-        .open(&format!("/organizer/events/{event}/review"))
-        .await;
+    let page = olga.open(&format!("/organizer/events/{event}/review")).await;
     page.has("Yes, void these 14 tickets.");
     let refund = [("action", "refund")];
     let asked = olga.press(&page, "Approve", &refund).await;

@@ -46,9 +46,7 @@ async fn a_row_is_cleared_without_scripts_and_pressing_again_moves_nobody(placem
     assert_eq!(moving.values("move").len(), 2);
     // One of them stays for now.
     let first = moving.values("move")[0].clone();
-    let moved = olga
-        .press(&moving, "Move them now", &[("move", &first)])
-        .await;
+    let moved = olga.press(&moving, "Move them now", &[("move", &first)]).await;
     moved.has("Orders with new seats: 1.");
     moved.has("1 order");
     let again = olga.press(&moving, "Move them now", &[]).await;
@@ -92,25 +90,14 @@ async fn guests_of_a_list_get_a_free_ticket_each(placement: Placement) {
     let (mut olga, event) = office(&server).await;
     let path = format!("/organizer/events/{event}/guests?rows=Stalls%202:%201-3");
     let page = olga.open(&path).await;
-    let asked = olga
-        .press(&page, "Review", &[("names", "Press\nNoor")])
-        .await;
+    let asked = olga.press(&page, "Review", &[("names", "Press\nNoor")]).await;
     asked.has("Column 1: Press");
     let skipped = [("status-1-0", "void:1:press"), ("rows", "Stalls 2: 1")];
-    olga.press(&asked, "Review", &skipped)
-        .await
-        .has("Issue 1 ticket");
-    let asked = olga
-        .press(&page, "Review", &[("names", "Ada and Ben Quill")])
-        .await;
+    olga.press(&asked, "Review", &skipped).await.has("Issue 1 ticket");
+    let asked = olga.press(&page, "Review", &[("names", "Ada and Ben Quill")]).await;
     asked.has("“Ada and Ben Quill” may be several people.");
-    let counted = [
-        ("party-0", "tickets:2:ada and ben quill"),
-        ("rows", "Stalls 2: 1-2"),
-    ];
-    olga.press(&asked, "Review", &counted)
-        .await
-        .has("Issue 2 tickets");
+    let counted = [("party-0", "tickets:2:ada and ben quill"), ("rows", "Stalls 2: 1-2")];
+    olga.press(&asked, "Review", &counted).await.has("Issue 2 tickets");
     let wrong = [("names", "Noor\nJan, jan@")];
     let refused = olga.press(&page, "Review", &wrong).await;
     refused.has("Line 2: “Jan, jan@” must contain exactly one valid email address.");
@@ -124,9 +111,7 @@ async fn guests_of_a_list_get_a_free_ticket_each(placement: Placement) {
     let given = olga.press(&checked, "Issue 4 tickets", &[]).await;
     given.has("Issued: 4.");
     let long = "n".repeat(201);
-    let refused = olga
-        .press(&checked, "Issue 4 tickets", &[("names", &*long)])
-        .await;
+    let refused = olga.press(&checked, "Issue 4 tickets", &[("names", &*long)]).await;
     refused.has("This name is too long or cannot be printed: nnn");
     let again = olga.press(&checked, "Issue 4 tickets", &[]).await;
     again.has("Issued: 4.");
@@ -137,9 +122,7 @@ async fn guests_of_a_list_get_a_free_ticket_each(placement: Placement) {
     assert_eq!(list["count"], 4, "a second press gives nothing: {list}");
 
     // A file, and the best places of a price.
-    let page = olga
-        .open(&format!("/organizer/events/{event}/guests"))
-        .await;
+    let page = olga.open(&format!("/organizer/events/{event}/guests")).await;
     let list = "First night\n\nName;Firma;E-Mail;Wunsch\nÅse Öst;Post;ase@example.org;3\n";
     let checked = olga
         .upload(&page, &[("zone", "1")], ("guests.csv", list.as_bytes()))
@@ -147,11 +130,7 @@ async fn guests_of_a_list_get_a_free_ticket_each(placement: Placement) {
     checked.has("Åse Öst , by email ase@example.org");
     // A correction is shown before it is carried out.
     let corrected = olga
-        .press(
-            &checked,
-            "Issue 1 ticket",
-            &[("column-4", "column:4:quantity")],
-        )
+        .press(&checked, "Issue 1 ticket", &[("column-4", "column:4:quantity")])
         .await;
     corrected.has_not("Issued");
     let given = olga.press(&corrected, "Issue 3 tickets", &[]).await;
@@ -176,14 +155,8 @@ async fn seats_get_a_name_and_a_time_which_a_cashier_only_reads() {
     nameless.has("Enter a name to set a release time.");
     let blocked = olga.enter(&nameless, &[("block", "Press <b>")]).await;
     blocked.has("10 in “Press <b>”");
-    let stored = server
-        .get(&format!("{api}/blocks"), &token)
-        .await
-        .expect(200);
-    assert_eq!(
-        stored["blocks"][0]["release_at"],
-        "2099-07-01T16:00:00.000Z"
-    );
+    let stored = server.get(&format!("{api}/blocks"), &token).await.expect(200);
+    assert_eq!(stored["blocks"][0]["release_at"], "2099-07-01T16:00:00.000Z");
 
     let blocks = olga.click(&blocked, "Named blocks").await;
     assert!(!blocks.html.contains("Press <b>"));
@@ -199,14 +172,9 @@ async fn seats_get_a_name_and_a_time_which_a_cashier_only_reads() {
     blocks.has("No release time");
 
     let name = json!({"revision": 0, "face": {"name": "Barn"}});
-    server
-        .patch("/api/v1/house", &token, name)
-        .await
-        .expect(200);
+    server.patch("/api/v1/house", &token, name).await.expect(200);
     let invitation = json!({"email": "cleo@example.org", "role": "cashier"});
-    let invited = server
-        .post("/api/v1/house/members", &token, invitation)
-        .await;
+    let invited = server.post("/api/v1/house/members", &token, invitation).await;
     invited.expect(201);
     let mut cleo = Browser::new(shop(&server, None));
     let start = cleo.open("/organizer").await;
@@ -218,14 +186,8 @@ async fn seats_get_a_name_and_a_time_which_a_cashier_only_reads() {
     chosen.has("12 not for sale");
     chosen.has_not("Put on sale");
     let sale = json!({"event_id": event, "seat_ids": ["Stalls-2-1"], "name": "Noor"});
-    let order = server
-        .post("/api/v1/organizer/orders", &token, sale)
-        .await
-        .expect(201);
-    let order = format!(
-        "/organizer/orders/{}",
-        order["order_id"].as_str().expect("an id")
-    );
+    let order = server.post("/api/v1/organizer/orders", &token, sale).await.expect(201);
+    let order = format!("/organizer/orders/{}", order["order_id"].as_str().expect("an id"));
     let cash = json!({"method": "cash"});
     server
         .post(&format!("/api/v1{order}/pay"), &token, cash)

@@ -34,9 +34,7 @@ fn meta(page: &Page) -> BTreeMap<&str, &str> {
 
 /// The page's structured data.
 fn data(page: &Page) -> Option<Value> {
-    let (_, data) = page
-        .html
-        .split_once("<script type=\"application/ld+json\">")?;
+    let (_, data) = page.html.split_once("<script type=\"application/ld+json\">")?;
     let (data, _) = data.split_once("</script>")?;
     Some(serde_json::from_str(data).expect("JSON"))
 }
@@ -50,11 +48,7 @@ fn picture(size: [u32; 2], is_noisy: bool) -> Vec<u8> {
     };
     let pixels: Vec<u8> = (0..size[0] * size[1]).map(|_| pixel()).collect();
     let grey: Vec<[u8; 3]> = (0..=255).map(|part| [part; 3]).collect();
-    png(
-        size,
-        &Pixels::Palette(&grey),
-        pixels.chunks(size[0] as usize),
-    )
+    png(size, &Pixels::Palette(&grey), pixels.chunks(size[0] as usize))
 }
 
 async fn event_with_picture(server: &TestServer, picture: Vec<u8>) -> (String, String) {
@@ -159,8 +153,7 @@ async fn search_engines_read_the_day_and_the_place_as_people_do() {
         server.send(request).await.expect(200);
     };
     let path = format!("/api/v1/events/{event}");
-    let later =
-        json!({"about": {"starts_at": "2030-07-03T03:00:00Z", "ends_at": "2030-07-03T06:00:00Z"}});
+    let later = json!({"about": {"starts_at": "2030-07-03T03:00:00Z", "ends_at": "2030-07-03T06:00:00Z"}});
     patch(path.clone(), later).await;
     patch(path.clone(), json!({"venue": "Pier Hall"})).await;
     let moved = read_data().await;
@@ -170,10 +163,7 @@ async fn search_engines_read_the_day_and_the_place_as_people_do() {
 
     patch(format!("{path}/sale"), json!({"action": "cancel"})).await;
     let cancelled = read_data().await;
-    assert_eq!(
-        cancelled["eventStatus"],
-        "https://schema.org/EventCancelled"
-    );
+    assert_eq!(cancelled["eventStatus"], "https://schema.org/EventCancelled");
     assert_eq!(cancelled["startDate"], moved["startDate"]);
     assert!(cancelled.get("previousStartDate").is_none());
     is_known_to_schema_org("moved", &[first, moved, cancelled]);
@@ -220,10 +210,7 @@ async fn a_shared_link_says_what_is_left_and_what_it_costs() {
         text,
         "Monday 1 July 2030, 20:00. Opera, Oakland. €15 to €40. One night only."
     );
-    assert_eq!(
-        availability(&open),
-        ["Stalls 40.00 InStock", "Circle 15.00 SoldOut"]
-    );
+    assert_eq!(availability(&open), ["Stalls 40.00 InStock", "Circle 15.00 SoldOut"]);
     assert_eq!(open["typicalAgeRange"], "12-");
     buy("Stalls").await;
     let (text, sold_out) = described().await;

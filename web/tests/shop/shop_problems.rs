@@ -19,10 +19,7 @@ async fn problem_is_shown_to_the_shops_admin_until_it_is_solved() {
     olga.open("/organizer").await.has(TITLE);
     theatre(&server).await;
     let home = olga.open("/organizer").await;
-    assert!(
-        home.html
-            .contains("href=\"/organizer/problems#certificate\"")
-    );
+    assert!(home.html.contains("href=\"/organizer/problems#certificate\""));
     let page = olga.open("/organizer/problems").await;
     page.has("port 80 is open");
     assert!(page.html.contains(" has failed") && !page.html.contains("<b> has failed"));

@@ -29,15 +29,8 @@ async fn the_page_says_how_long_the_email_will_take_or_that_it_would_be_too_late
     let mut pages = Vec::new();
     for number in 0..6 {
         let mut browser = Browser::new(shop(&server, None));
-        let (page, email) = (
-            browser.open("/signin").await,
-            format!("p{number}@example.org"),
-        );
-        pages.push(
-            browser
-                .press(&page, "Send me a code", &[("email", &email)])
-                .await,
-        );
+        let (page, email) = (browser.open("/signin").await, format!("p{number}@example.org"));
+        pages.push(browser.press(&page, "Send me a code", &[("email", &email)]).await);
     }
     pages[0].has("We sent a sign-in code");
     pages[1].has("Your email will take about 1 minute.");
@@ -64,14 +57,9 @@ async fn somebody_signs_in_with_a_code_and_continues_where_they_were() {
     let mut ann = Browser::new(shop(&server, None));
     let seats = ann.open(&format!("/e/{event}/seats")).await;
     let signin = ann.press(&seats, "Find best seats", &[]).await;
-    let wrong = ann
-        .press(&signin, "Send me a code", &[("email", "ann")])
-        .await;
+    let wrong = ann.press(&signin, "Send me a code", &[("email", "ann")]).await;
     wrong.has("This email address is incomplete.");
-    assert!(
-        wrong.html.contains("value=\"ann\""),
-        "nothing is typed twice"
-    );
+    assert!(wrong.html.contains("value=\"ann\""), "nothing is typed twice");
     let page = ask_for_code(&mut ann, &wrong).await;
     // The phone loads the page again after a look at the mail.
     let page = ann.open(&page.path).await;
@@ -134,8 +122,7 @@ async fn somebody_takes_their_data_with_them_and_erases_it() {
     let account = ann.open("/account").await;
     let unsure = ann.press(&account, "Delete my account", &[]).await;
     assert_eq!(unsure.status, 400, "the box was not ticked");
-    ann.press(&account, "Delete my account", &[("sure", "1")])
-        .await;
+    ann.press(&account, "Delete my account", &[("sure", "1")]).await;
     ann.open("/account").await.has("Email address");
 }
 
@@ -150,9 +137,7 @@ async fn the_link_in_the_mail_signs_in_only_after_a_click() {
     ask_for_code(&mut ann, &page).await;
     let mails = server.get("/dev/mails", "").await.expect(200);
     let text = mails["mails"][0]["text"].as_str().expect("a mail");
-    let link = text
-        .split_whitespace()
-        .find(|word| word.contains("/signin/link?"));
+    let link = text.split_whitespace().find(|word| word.contains("/signin/link?"));
     let (_, query) = link.expect("a link").split_once('?').expect("found above");
     let mut other = Browser::new(shop(&server, None));
     let path = format!("/signin/link?{query}");
@@ -184,13 +169,7 @@ async fn each_tab_continues_at_its_own_page_and_refused_cookies_are_named() {
     ask_for_code(&mut ann, &second).await;
 
     let mut without_cookies = Browser::new(shop(&server, None));
-    assert!(
-        without_cookies
-            .open(&first.path)
-            .await
-            .html
-            .contains(REFUSED)
-    );
+    assert!(without_cookies.open(&first.path).await.html.contains(REFUSED));
     let reloaded = ann.open(&first.path).await;
     let code = code(&server).await;
     let next = ann.press(&reloaded, "Sign in", &[("code", &code)]).await;
@@ -198,11 +177,5 @@ async fn each_tab_continues_at_its_own_page_and_refused_cookies_are_named() {
 
     // The cookie has ended with its code.
     server.backend.advance(600_000);
-    assert!(
-        !without_cookies
-            .open(&first.path)
-            .await
-            .html
-            .contains(REFUSED)
-    );
+    assert!(!without_cookies.open(&first.path).await.html.contains(REFUSED));
 }

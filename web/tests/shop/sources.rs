@@ -30,15 +30,8 @@ async fn a_link_counts_from_the_list_of_events_to_the_archive_and_junk_does_not_
     refused.has("Enter a name of up to 40 characters");
     assert_eq!(refused.values("add"), ["ann@example.org"]);
     let page = olga.enter(&page, &[("add", "Poster A1")]).await;
-    let (_, link) = page
-        .html
-        .rsplit_once("/?organizer=")
-        .expect("a link to the list");
-    let link = link
-        .split('"')
-        .next()
-        .expect("a value")
-        .replace("&#38;", "&");
+    let (_, link) = page.html.rsplit_once("/?organizer=").expect("a link to the list");
+    let link = link.split('"').next().expect("a value").replace("&#38;", "&");
     assert!(link.ends_with("&src=poster-a1"), "{link}");
     let voucher = json!({"name": "Friends", "code": "FRIENDS", "tickets_each": 2, "discount": {"amount": 800}});
     let vouchers = format!("/api/v1/events/{event}/vouchers");
@@ -67,23 +60,14 @@ async fn a_link_counts_from_the_list_of_events_to_the_archive_and_junk_does_not_
     let signin = ann.press(&seats, "Find best seats", &[]).await;
     sign_in(&server, &mut ann, &signin, "ann@example.org").await;
     let checkout = ann.find(&seats, &[]).await;
-    let (_, then) = checkout
-        .html
-        .split_once("data-then=\"")
-        .expect("a page that follows");
-    let then = then
-        .split('"')
-        .next()
-        .expect("a value")
-        .replace("&#38;", "&");
+    let (_, then) = checkout.html.split_once("data-then=\"").expect("a page that follows");
+    let then = then.split('"').next().expect("a value").replace("&#38;", "&");
     server.backend.advance(601_000);
     ann.press(&checkout, "Pay €136", &[])
         .await
         .has("Your reservation has expired");
     let over = ann.open(&then).await;
-    ann.press(&over, "Try the same seats", &[])
-        .await
-        .has("Reserved until");
+    ann.press(&over, "Try the same seats", &[]).await.has("Reserved until");
     // The order that replaces hers comes from a page without a source.
     ann.open(&format!("/e/{event}/code?code=FRIENDS")).await;
     let seats = ann.open(&format!("/e/{event}/seats")).await;
@@ -105,13 +89,7 @@ async fn a_link_counts_from_the_list_of_events_to_the_archive_and_junk_does_not_
     let shown = server.get(&format!("/api/v1/orders/{order}"), &token).await;
     let ticket = json!({"ticket_ids": [shown.expect(200)["ticket_ids"][0]]});
     let refund = format!("/api/v1/orders/{order}/refund");
-    assert!(
-        server
-            .post(&refund, &token, ticket)
-            .await
-            .status
-            .is_success()
-    );
+    assert!(server.post(&refund, &token, ticket).await.status.is_success());
 
     let unreported = lines(&server, "sources", &event).await;
     // Visits have used up their names, but not those of orders.
@@ -126,10 +104,7 @@ async fn a_link_counts_from_the_list_of_events_to_the_archive_and_junk_does_not_
     assert_eq!(sources[0], json!(["poster-a1", 1, 1, 1, "60.00", "EUR"]));
     assert_eq!(sources[100], json!(["sum-a1", 1, 0, 0, "0.00", "EUR"]));
     assert_eq!(sources[101], json!(["other", 9_901, 0, 0, "0.00", "EUR"]));
-    assert_eq!(
-        sources[102],
-        json!(["No source", "", 1, 2, "136.00", "EUR"])
-    );
+    assert_eq!(sources[102], json!(["No source", "", 1, 2, "136.00", "EUR"]));
     assert_eq!(unreported[101], sources[101]);
     let codes = json!([
         ["Friends", "FRIENDS", 1, 1, "60.00", "EUR"],
@@ -152,10 +127,7 @@ async fn a_campaign_passes_the_sign_in_and_the_waiting_room_as_one_visit() {
     event["queue"] = json!({"admit_per_minute": 600_000});
     event["opens_at"] = json!("2027-01-15T08:01:00Z");
     let token = server.token("olga", "organizer").await;
-    let created = server
-        .post("/api/v1/events", &token, event)
-        .await
-        .expect(201);
+    let created = server.post("/api/v1/events", &token, event).await.expect(201);
     let event = created["event_id"].as_str().expect("an id");
     let mut ann = Browser::new(shop(&server, None));
     let campaign = "utm_source=News&utm_medium=email&utm_content=ann&fbclid=x";
@@ -174,10 +146,7 @@ async fn a_campaign_passes_the_sign_in_and_the_waiting_room_as_one_visit() {
     }
     let checkout = ann.find(&page, &[]).await;
     let history = format!("/api/v1/organizer/orders/{}/history", order_of(&checkout));
-    assert_eq!(
-        server.get(&history, &token).await.expect(200)["source"],
-        "news/email"
-    );
+    assert_eq!(server.get(&history, &token).await.expect(200)["source"], "news/email");
     let unpaid = json!([["news/email", 1, 0, 0, "0.00", "EUR"]]);
     assert_eq!(lines(&server, "sources", event).await, unpaid);
 }

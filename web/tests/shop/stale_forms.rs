@@ -100,14 +100,7 @@ fn count_forms(root: &Path, folder: &Path, counts: &mut BTreeMap<(bool, String),
             let form = rest.split("</form>").next().unwrap_or_default();
             let form = form.replace("<input type=\"hidden\"", "");
             let form = form.replace(" call fields::confirm", "");
-            let entries = [
-                "<input",
-                "<select",
-                "<textarea",
-                " call ",
-                " include ",
-                "|safe",
-            ];
+            let entries = ["<input", "<select", "<textarea", " call ", " include ", "|safe"];
             if form.contains("method=\"post\"") && entries.iter().any(|it| form.contains(it)) {
                 let key = (form.contains(" data-edit=\""), name.display().to_string());
                 *counts.entry(key).or_default() += 1;
@@ -167,10 +160,7 @@ async fn save_all(browser: &mut Browser, path: &str, changes: &[Fields<'_>]) -> 
     }
     let page = browser.open(path).await;
     // A reservation with other tickets is another order.
-    match (
-        page.path.strip_suffix("?done=replaced"),
-        path.rsplit_once('/'),
-    ) {
+    match (page.path.strip_suffix("?done=replaced"), path.rsplit_once('/')) {
         (Some(order), Some((_, form))) => browser.open(&format!("{order}/{form}")).await,
         _ => page,
     }
@@ -204,10 +194,7 @@ async fn every_form_keeps_what_a_colleague_has_saved_meanwhile() {
         format!("/organizer/events/{event}"),
         server.token("olga", "organizer").await,
     );
-    let (mut olga, mut ann) = (
-        organizer(&server, "olga").await,
-        signed_in(&server, "ann").await,
-    );
+    let (mut olga, mut ann) = (organizer(&server, "olga").await, signed_in(&server, "ann").await);
 
     let profile = [
         ("name", "Old Theatre"),
@@ -229,13 +216,7 @@ async fn every_form_keeps_what_a_colleague_has_saved_meanwhile() {
     save_all(
         &mut ann,
         &format!("{order}/receipts"),
-        &[&[
-            ("company", "Quill Ltd"),
-            SELLER[1],
-            SELLER[2],
-            SELLER[3],
-            SELLER[4],
-        ]],
+        &[&[("company", "Quill Ltd"), SELLER[1], SELLER[2], SELLER[3], SELLER[4]]],
     )
     .await;
     let checkout = ann.open(order).await;
@@ -243,18 +224,11 @@ async fn every_form_keeps_what_a_colleague_has_saved_meanwhile() {
     let question = json!({"kind": "text", "text": "Meal", "optional": true});
     let about = json!({"starts_at": START, "time_zone": "UTC", "questions": [question]});
     let shown = change_event(&server, &event, json!({ "about": about })).await;
-    let question = shown["about"]["questions"][0]["id"]
-        .as_str()
-        .expect("an id");
+    let question = shown["about"]["questions"][0]["id"].as_str().expect("an id");
     let answers = [0, 1].map(|ticket| format!("a.{ticket}.{question}"));
     save_all(&mut olga, &format!("{own}/bank-transfer"), &[&[]]).await;
     let page = olga.open(&format!("{own}/ticket-types")).await;
-    let child = [
-        ("name", "Child"),
-        ("price-0", "9"),
-        ("price-1", "8"),
-        ("price-2", "7"),
-    ];
+    let child = [("name", "Child"), ("price-0", "9"), ("price-1", "8"), ("price-2", "7")];
     olga.press(&page, "Add ticket type", &child).await;
     let extra = [("name", "Programme"), ("price-0", "4")];
     let page = olga.open(&format!("{own}/areas?kind=extra")).await;
@@ -274,17 +248,10 @@ async fn every_form_keeps_what_a_colleague_has_saved_meanwhile() {
         .expect(200);
     let phase = phases["phases"][0]["phase_id"].as_str().expect("a phase");
     let hook = json!({"url": "https://receiver.test/a"});
-    let hook = server
-        .post("/api/v1/organizer/webhooks", &token, hook)
-        .await
-        .json();
+    let hook = server.post("/api/v1/organizer/webhooks", &token, hook).await.json();
     let hook = hook["webhook_id"].as_str().expect("a webhook");
-    let member =
-        json!({"email": "max@example.org", "role": "sale", "events": [event], "language": "en"});
-    let member = server
-        .post("/api/v1/house/members", &token, member)
-        .await
-        .expect(201);
+    let member = json!({"email": "max@example.org", "role": "sale", "events": [event], "language": "en"});
+    let member = server.post("/api/v1/house/members", &token, member).await.expect(201);
     let member = member["member_id"].as_str().expect("a member");
     let page = long_form(&mut olga).await;
     let festival = [
@@ -311,29 +278,19 @@ async fn every_form_keeps_what_a_colleague_has_saved_meanwhile() {
     ];
     save_all(&mut olga, &format!("{class}/invoice"), &[&school]).await;
     let [soon, until, later] = [2, 9, 12].map(|days| day(&server, days));
-    save_all(
-        &mut olga,
-        &format!("{class}/reservation"),
-        &[&[("until", &until)]],
-    )
-    .await;
+    save_all(&mut olga, &format!("{class}/reservation"), &[&[("until", &until)]]).await;
     let one_row = |event: &mut Value| {
         event["sections"] = json!([{"name": "A", "rows": 1, "seats_per_row": 3, "price": 900}]);
     };
     let sold_out = server.event(one_row).await;
-    server
-        .buy_as(&sold_out, "bob", ["A-1-1", "A-1-2", "A-1-3"])
-        .await;
+    server.buy_as(&sold_out, "bob", ["A-1-1", "A-1-2", "A-1-3"]).await;
     let standby = format!("/e/{sold_out}/standby");
     let page = ann.open(&standby).await;
     let wish = [("count", "2"), ("together", "")];
     ann.press(&page, "Join the list", &wish).await;
 
     let rate = [("rate-0", "7"), ("phone", "+49 30 1234567")];
-    let texts = [
-        ("text-0", "Le premier texte"),
-        ("text-1", "Le second texte"),
-    ];
+    let texts = [("text-0", "Le premier texte"), ("text-1", "Le second texte")];
     let area = [("price-0", "5"), ("description", "New")];
     #[rustfmt::skip]
     let cases = [
@@ -396,17 +353,11 @@ async fn every_form_keeps_what_a_colleague_has_saved_meanwhile() {
 
     // Checkboxes with one name: one person adds an event, and the other replaces the first one.
     let third = theatre(&server).await;
-    let (added, replaced) = (
-        [("event", &*event), ("event", &*tour)],
-        [("event", &*third)],
-    );
+    let (added, replaced) = ([("event", &*event), ("event", &*tour)], [("event", &*third)]);
     let path = format!("/organizer/house/people/{member}");
     let case = async {
         let page = save_all(&mut olga, &path, &[&added, &replaced]).await;
-        assert_eq!(
-            values(&page, "event"),
-            BTreeSet::from([tour.clone(), third.clone()])
-        );
+        assert_eq!(values(&page, "event"), BTreeSet::from([tour.clone(), third.clone()]));
     };
     if AssertUnwindSafe(case).catch_unwind().await.is_err() {
         failed.push(path);
@@ -416,10 +367,7 @@ async fn every_form_keeps_what_a_colleague_has_saved_meanwhile() {
     // Keys are never shown: one admin moves the backups, and the other replaces the keys.
     let path = "/organizer/backups".to_owned();
     let case = async {
-        let (moved, keys) = (
-            [("bucket", "good/b")],
-            [("access_key", "A"), ("secret_key", "S")],
-        );
+        let (moved, keys) = ([("bucket", "good/b")], [("access_key", "A"), ("secret_key", "S")]);
         let page = save_all(&mut olga, &path, &[&moved, &keys]).await;
         assert_eq!(page.values("bucket"), ["good/b"]);
     };
@@ -458,21 +406,13 @@ async fn of_two_changes_of_one_field_the_second_person_chooses() {
         ("address", "Lane 1"),
     ];
     save(&mut olga, &page, &theirs).await;
-    let ours = [
-        ("venue", "Yard"),
-        ("description", "Three"),
-        ("town", "Lindhaven"),
-    ];
+    let ours = [("venue", "Yard"), ("description", "Three"), ("town", "Lindhaven")];
     let told = save(&mut olga, &page, &ours).await;
     assert_eq!(told.status, 409);
     told.has(CONFLICT);
     told.has("Venue Your value Yard Their value Barn <1>");
     told.has("Your value Three Their value One Two");
-    assert_eq!(
-        olga.open(&path).await.values("town"),
-        [""],
-        "nothing is saved"
-    );
+    assert_eq!(olga.open(&path).await.values("town"), [""], "nothing is saved");
 
     assert!(!told.html.contains(" checked"), "nothing is preselected");
     let chosen = [("description", "One\r\nTwo"), theirs[2]];
@@ -494,10 +434,7 @@ async fn doors_for_the_old_day_conflict_with_a_postponement() {
     change_event(&server, &event, json!({ "about": about })).await;
     let mut olga = organizer(&server, "olga").await;
     let path = format!("/organizer/events/{event}");
-    let (starts, doors) = (
-        ("starts", "2040-09-06T18:00"),
-        ("doors", "2040-07-06T17:00"),
-    );
+    let (starts, doors) = (("starts", "2040-09-06T18:00"), ("doors", "2040-07-06T17:00"));
     let old = olga.open(&path).await;
     for _ in 0..2 {
         assert_eq!(save(&mut olga, &old, &[starts]).await.status, 200);
@@ -519,8 +456,7 @@ async fn questions_are_merged_by_their_ids() {
     change_event(&server, &event, json!({"about": {"questions": questions}})).await;
     let path = format!("/organizer/events/{event}/questions");
     let mut olga = organizer(&server, "olga").await;
-    let texts =
-        |page: &Page| Vec::from_iter((0..5).flat_map(|at| page.values(&format!("text_{at}"))));
+    let texts = |page: &Page| Vec::from_iter((0..5).flat_map(|at| page.values(&format!("text_{at}"))));
     let old = olga.open(&path).await;
 
     // The first person removes a question, which moves the others up. Both add one, and the second form is sent twice.
@@ -561,11 +497,7 @@ async fn forms_follow_a_reservation_that_a_colleague_has_replaced() {
     let mut olga = organizer(&server, "olga").await;
     let invoice = olga.open(&format!("{path}/invoice")).await;
     let path = format!("{path}/reservation");
-    let (theirs, ours, third) = (
-        olga.open(&path).await,
-        olga.open(&path).await,
-        olga.open(&path).await,
-    );
+    let (theirs, ours, third) = (olga.open(&path).await, olga.open(&path).await, olga.open(&path).await);
 
     // A second click changes nothing.
     let fewer = [("count-0", "3")];
@@ -593,17 +525,12 @@ async fn forms_follow_a_reservation_that_a_colleague_has_replaced() {
     review.has("3 × ");
     let issued = save(&mut olga, &review, &[]).await;
     assert!(issued.path.ends_with("done=invoiced"), "{}", issued.text());
-    let again = olga
-        .open(&told.path.replace("/reservation", "/invoice"))
-        .await;
+    let again = olga.open(&told.path.replace("/reservation", "/invoice")).await;
     for _ in 0..2 {
         save(&mut olga, &again, &[("reference", "PO 7")]).await;
     }
     let token = server.token("olga", "organizer").await;
-    let view = server
-        .get(&format!("/api/v1{}", told.path), &token)
-        .await
-        .expect(200);
+    let view = server.get(&format!("/api/v1{}", told.path), &token).await.expect(200);
     assert_eq!(view["invoices"].as_array().map(Vec::len), Some(2));
 }
 
@@ -665,9 +592,7 @@ async fn names_stay_with_their_tickets_when_a_colleague_refunds_one() {
         event["sections"] = json!([{"name": "A", "rows": 1, "seats_per_row": 3, "price": 900}]);
     };
     let event = server.event(one_row).await;
-    let order = server
-        .buy_as(&event, "bob", ["A-1-1", "A-1-2", "A-1-3"])
-        .await;
+    let order = server.buy_as(&event, "bob", ["A-1-1", "A-1-2", "A-1-3"]).await;
     let path = order.replace("/api/v1/", "/organizer/");
     let mut olga = organizer(&server, "olga").await;
     let all = [("names[0]", "Ann"), ("names[1]", "Ben"), ("names[2]", "Cy")];
@@ -688,12 +613,7 @@ async fn names_stay_with_their_tickets_when_a_colleague_refunds_one() {
 
     let saved = save(&mut olga, &page, &[("names[1]", "Bob")]).await;
     assert_eq!(names(&saved), ["Bob", "Cy"]);
-    let told = save(
-        &mut olga,
-        &page,
-        &[("names[0]", "Ada"), ("names[2]", "Cem")],
-    )
-    .await;
+    let told = save(&mut olga, &page, &[("names[0]", "Ada"), ("names[2]", "Cem")]).await;
     told.has("Your value Ada Their value (removed or replaced)");
     let saved = olga.press(&told, "Save", &[("names[2]", "Ada")]).await;
     assert_eq!(names(&saved), ["Bob", "Cem"]);
@@ -704,16 +624,9 @@ async fn of_two_names_for_one_ticket_the_second_clerk_chooses() {
     let server = TestServer::start().await;
     let order = reserve(&server, &theatre(&server).await, json!([{"count": 2}])).await;
     let mut olga = organizer(&server, "olga").await;
-    let page = olga
-        .open(&format!("/organizer/orders/{}", id(&order)))
-        .await;
+    let page = olga.open(&format!("/organizer/orders/{}", id(&order))).await;
     save(&mut olga, &page, &[("names[0]", "Ada")]).await;
-    let told = save(
-        &mut olga,
-        &page,
-        &[("names[0]", "Eve"), ("names[1]", "Ben")],
-    )
-    .await;
+    let told = save(&mut olga, &page, &[("names[0]", "Eve"), ("names[1]", "Ben")]).await;
     told.has("Your value Eve Their value Ada");
     let saved = olga.press(&told, "Save", &[("names[0]", "Ada")]).await;
     assert_eq!(names(&saved), ["Ada", "Ben"]);
@@ -734,36 +647,21 @@ async fn of_two_requests_that_expect_one_version_one_is_refused() {
     let hooks = "/api/v1/organizer/webhooks";
     let hook = json!({"url": "https://receiver.test/a"});
     let hook = server.post(hooks, &token, hook).await.json();
-    let hook = format!(
-        "{hooks}/{}",
-        hook["webhook_id"].as_str().expect("a webhook")
-    );
+    let hook = format!("{hooks}/{}", hook["webhook_id"].as_str().expect("a webhook"));
     let standby = format!("{event}/standby");
     for (path, view, field, values) in [
         (&event, "", "venue", [json!("Barn"), json!("Yard")]),
         (&hook, "", "description", [json!("CRM"), json!("Shop")]),
-        (
-            &standby,
-            "/figures",
-            "offer_minutes",
-            [json!(45), json!(50)],
-        ),
+        (&standby, "/figures", "offer_minutes", [json!(45), json!(50)]),
     ] {
         let view = format!("{path}{view}");
         let version = server.get(&view, &token).await.expect(200)["version"].clone();
-        let [one, other] = values.clone().map(|value| {
-            server.patch(
-                path,
-                &token,
-                json!({"expected_version": version, field: value}),
-            )
-        });
+        let [one, other] = values
+            .clone()
+            .map(|value| server.patch(path, &token, json!({"expected_version": version, field: value})));
         let (one, other) = futures::future::join(one, other).await;
         let statuses = [one, other].map(|answer| answer.status.as_u16());
-        assert!(
-            matches!(statuses, [200, 409] | [409, 200]),
-            "{path}: {statuses:?}"
-        );
+        assert!(matches!(statuses, [200, 409] | [409, 200]), "{path}: {statuses:?}");
         let stored = server.get(&view, &token).await.expect(200);
         assert_eq!(stored[field], values[usize::from(statuses[1] == 200)]);
     }

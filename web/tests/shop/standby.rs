@@ -16,8 +16,7 @@ use crate::{shop, signed_in};
 async fn sold_out(server: &TestServer) -> (String, String) {
     let change = |event: &mut Value| {
         event["name"] = json!("The Night Ferry");
-        event["sections"] =
-            json!([{"name": "Stalls", "rows": 1, "seats_per_row": 2, "price": 6800}]);
+        event["sections"] = json!([{"name": "Stalls", "rows": 1, "seats_per_row": 2, "price": 6800}]);
     };
     let event = server.placed_event(change).await;
     let ann = server.token("ann", "buyer").await;
@@ -89,8 +88,7 @@ async fn somebody_waits_for_tickets_and_gets_an_offer(placement: Placement) {
 
     let mut olga = Browser::new(shop(&server, None));
     let token = server.token("olga", "organizer").await;
-    olga.cookies
-        .insert("usher_organizer".to_owned(), token.clone());
+    olga.cookies.insert("usher_organizer".to_owned(), token.clone());
     let path = format!("/organizer/events/{event}/standby");
     let figures = olga.open(&path).await;
     figures.has("1 waiting for 2 tickets");
@@ -102,9 +100,7 @@ async fn somebody_waits_for_tickets_and_gets_an_offer(placement: Placement) {
     let figures = olga.open(&path).await;
     olga.press(&figures, "Open the list", &[]).await;
 
-    let refund = server
-        .post(&format!("{order}/refund"), &token, json!({}))
-        .await;
+    let refund = server.post(&format!("{order}/refund"), &token, json!({})).await;
     refund.expect(202);
     let offered = await_offer(&server, &mut bob, &event).await;
     let checkout = bob.click(&offered, "View your reservation").await;
@@ -115,8 +111,7 @@ async fn somebody_waits_for_tickets_and_gets_an_offer(placement: Placement) {
 in_both_placements!(a_class_waits_for_as_many_tickets_as_an_order_can_have);
 async fn a_class_waits_for_as_many_tickets_as_an_order_can_have(placement: Placement) {
     let server = placement.server().await;
-    let stalls =
-        |name, rows| json!({"name": name, "rows": rows, "seats_per_row": 20, "price": 100});
+    let stalls = |name, rows| json!({"name": name, "rows": rows, "seats_per_row": 20, "price": 100});
     let floor = |capacity| json!({"name": "Floor", "capacity": capacity, "price": 100});
     let seats = |name: &str, rows: u8| {
         let ids = (0..rows * 20).map(|at| format!("{name}-{}-{}", at / 20 + 1, at % 20 + 1));
@@ -124,18 +119,8 @@ async fn a_class_waits_for_as_many_tickets_as_an_order_can_have(placement: Place
     };
     let places = |count| json!([{"section": "Floor", "count": count}]);
     for (sections, all, count, together) in [
-        (
-            json!([stalls("A", 2)]),
-            json!({"seat_ids": seats("A", 2)}),
-            30,
-            "1",
-        ),
-        (
-            json!([floor(40)]),
-            json!({"general_admission": places(40)}),
-            40,
-            "1",
-        ),
+        (json!([stalls("A", 2)]), json!({"seat_ids": seats("A", 2)}), 30, "1"),
+        (json!([floor(40)]), json!({"general_admission": places(40)}), 40, "1"),
         (
             json!([stalls("A", 1), floor(20)]),
             json!({"seat_ids": seats("A", 1), "general_admission": places(20)}),
@@ -149,10 +134,7 @@ async fn a_class_waits_for_as_many_tickets_as_an_order_can_have(placement: Place
         };
         let event = server.placed_event(change).await;
         let order = server.buy_as(&event, "ann", all).await;
-        let (mut bob, path) = (
-            signed_in(&server, "bob").await,
-            format!("/e/{event}/standby"),
-        );
+        let (mut bob, path) = (signed_in(&server, "bob").await, format!("/e/{event}/standby"));
         let form = bob.open(&path).await;
         assert!(form.html.contains("<option value=\"40\">"));
         let wish = [("count", &*count.to_string()), ("together", together)];
@@ -180,24 +162,15 @@ async fn a_class_that_wants_to_sit_together_gets_no_seats_in_distant_rows() {
     let event = server.event(change).await;
     let row = |row: u8| (1..=16).map(move |seat| format!("A-{row}-{seat}"));
     let outer = Vec::from_iter(row(1).chain(row(3)));
-    let order = server
-        .buy_as(&event, "ann", json!({"seat_ids": outer}))
-        .await;
+    let order = server.buy_as(&event, "ann", json!({"seat_ids": outer})).await;
     let middle = json!({"seat_ids": Vec::from_iter(row(2))});
     server.buy_as(&event, "dan", middle).await;
     let path = format!("/e/{event}/standby");
-    let (mut bob, mut cem) = (
-        signed_in(&server, "bob").await,
-        signed_in(&server, "cem").await,
-    );
+    let (mut bob, mut cem) = (signed_in(&server, "bob").await, signed_in(&server, "cem").await);
     for (buyer, together) in [(&mut bob, "1"), (&mut cem, "")] {
         let form = buyer.open(&path).await;
         buyer
-            .press(
-                &form,
-                "Join the list",
-                &[("count", "20"), ("together", together)],
-            )
+            .press(&form, "Join the list", &[("count", "20"), ("together", together)])
             .await;
     }
 

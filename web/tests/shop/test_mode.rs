@@ -41,8 +41,5 @@ async fn every_page_names_test_mode_and_an_admin_sees_the_orders_that_become_voi
     assert!(!guest.open(&event).await.html.contains("shop-state"));
     *server.gateway.is_unavailable.lock().expect("no panics") = true;
     let page = guest.open(&event).await;
-    assert!(
-        page.html
-            .contains("Please contact the organizer to buy tickets.")
-    );
+    assert!(page.html.contains("Please contact the organizer to buy tickets."));
 }

@@ -30,8 +30,7 @@ async fn night(server: &TestServer, day: u8, night_of: Option<&str>) -> String {
     let change = |event: &mut Value| {
         let starts_at = format!("2040-07-0{day}T19:00:00Z");
         event["about"] = json!({"starts_at": starts_at, "time_zone": "Europe/London"});
-        event["sections"] =
-            json!([{"name": "Stalls", "rows": 2, "seats_per_row": 10, "price": 5000, "tier": 0}]);
+        event["sections"] = json!([{"name": "Stalls", "rows": 2, "seats_per_row": 10, "price": 5000, "tier": 0}]);
         (event["max_per_buyer"], event["max_per_order"]) = (json!(3), json!(3));
         event["night_of"] = json!(night_of);
     };
@@ -42,10 +41,7 @@ async fn night(server: &TestServer, day: u8, night_of: Option<&str>) -> String {
 async fn phase(server: &TestServer, night: &str, mut phase: Value) -> String {
     let olga = server.token("olga", "organizer").await;
     phase["admit_per_minute"] = json!(600);
-    let (path, key) = (
-        format!("/api/v1/events/{night}/phases"),
-        phase["name"].to_string(),
-    );
+    let (path, key) = (format!("/api/v1/events/{night}/phases"), phase["name"].to_string());
     let created = server
         .keyed(&path, &olga, key.trim_matches('"'), phase)
         .await
@@ -72,13 +68,9 @@ async fn a_phase_offers_an_unlisted_night_only_to_visitors_who_have_its_link() {
     let first = night(&server, 1, None).await;
     let secret = night(&server, 2, Some(&first)).await;
     let olga = server.token("olga", "organizer").await;
-    let (path, change) = (
-        format!("/api/v1/events/{secret}"),
-        json!({"about": {"unlisted": true}}),
-    );
+    let (path, change) = (format!("/api/v1/events/{secret}"), json!({"about": {"unlisted": true}}));
     server.patch(&path, &olga, change).await.expect(200);
-    let general =
-        json!({"name": "General", "access": "everybody", "opens_at": in_minutes(&server, 1)});
+    let general = json!({"name": "General", "access": "everybody", "opens_at": in_minutes(&server, 1)});
     let room = phase(&server, &first, general).await;
     let mut ann = signed_in(&server, "ann").await;
     for path in [&format!("/e/{first}"), &room] {
@@ -108,10 +100,7 @@ async fn a_long_tour_has_one_row_in_the_list_and_one_page_with_months_states_and
     };
     server.event(elsewhere).await;
     let olga = server.token("olga", "organizer").await;
-    let (path, cancel) = (
-        format!("/api/v1/events/{cancelled}/sale"),
-        json!({"action": "cancel"}),
-    );
+    let (path, cancel) = (format!("/api/v1/events/{cancelled}/sale"), json!({"action": "cancel"}));
     server.patch(&path, &olga, cancel).await.expect(200);
     let mut guest = Browser::new(shop(&server, None));
     let without_phases = guest.open(&format!("/e/{first}/tour")).await;
@@ -227,9 +216,7 @@ async fn a_fan_enters_a_presale_with_its_code_and_buys_two_nights_within_one_lim
         ann.click(&held, link).await.has("Pay €100");
     }
     let tickets = ann.press(&checkout, "Pay €100", &[]).await;
-    let beyond_share = ann
-        .press(&seats, "Find best seats", &[("count", "1")])
-        .await;
+    let beyond_share = ann.press(&seats, "Find best seats", &[("count", "1")]).await;
     beyond_share.has("These tickets are not available in this sale.");
     server.backend.advance(2_000);
     let nights = ann.click(&tickets, "Buy another night").await;
@@ -237,9 +224,7 @@ async fn a_fan_enters_a_presale_with_its_code_and_buys_two_nights_within_one_lim
     let nights = wait(&server, &mut ann, &nights.path, "You can buy 1 more ticket").await;
     nights.has("The tour’s limit is 3. You have 2 for Sun 1 Jul 2040");
     let seats = ann.click(&nights, "2 Jul</strong>").await;
-    let too_many = ann
-        .press(&seats, "Find best seats", &[("count", "2")])
-        .await;
+    let too_many = ann.press(&seats, "Find best seats", &[("count", "2")]).await;
     too_many.has("The limit applies to all nights together.");
     let checkout = ann.find(&too_many, &[("count", "1")]).await;
     let tour = ann.open(&format!("/e/{first}")).await;
@@ -253,10 +238,7 @@ async fn a_fan_enters_a_presale_with_its_code_and_buys_two_nights_within_one_lim
     let tour = ann.open(&format!("/e/{first}")).await;
     tour.has("You have reached the limit Fans Show tickets");
 
-    let (olga, close) = (
-        server.token("olga", "organizer").await,
-        json!({"action": "close"}),
-    );
+    let (olga, close) = (server.token("olga", "organizer").await, json!({"action": "close"}));
     let path = format!("/api/v1/events/{first}/phases/1");
     server.patch(&path, &olga, close).await.expect(200);
     server.backend.advance(2_000);
@@ -289,9 +271,7 @@ async fn people_agree_to_news_when_they_register_or_after_a_later_sign_in() {
         } else {
             let registered = browser.press(&guest_form, REGISTER, &[]).await;
             let ticked = news::unticked_box(&registered);
-            let saved = browser
-                .press(&registered, "Save", &[("news", &ticked)])
-                .await;
+            let saved = browser.press(&registered, "Save", &[("news", &ticked)]).await;
             saved.has("You are subscribed");
         }
         news::account_with_consent(&mut browser).await;
@@ -338,11 +318,7 @@ async fn people_register_for_a_ballot_and_see_their_own_result_in_any_browser() 
     };
     switch_to(&mut browser, winner).await;
     let won = browser.open(&room).await;
-    for text in [
-        "You are number 1 of 2.",
-        "Come back on",
-        "Buy up to 3 tickets",
-    ] {
+    for text in ["You are number 1 of 2.", "Come back on", "Buy up to 3 tickets"] {
         won.has(text);
     }
     let tour = browser.open(&format!("/e/{event}")).await;
@@ -353,10 +329,7 @@ async fn people_register_for_a_ballot_and_see_their_own_result_in_any_browser() 
     tour.has("Next sale General sale");
     tour.has("Ballot: You were not selected");
     switch_to(&mut browser, "late").await;
-    browser
-        .open(&room)
-        .await
-        .has("This account is not registered");
+    browser.open(&room).await.has("This account is not registered");
 
     server.backend.advance(9 * MINUTE_MS);
     switch_to(&mut browser, winner).await;
@@ -393,10 +366,7 @@ async fn the_pages_explain_a_lost_position_and_a_lost_draw() {
         let registered = browser.press(&form, "Register for the ballot", &[]).await;
         registered.has("You are registered");
     };
-    let (mut ann, mut bob) = (
-        signed_in(&server, "ann").await,
-        signed_in(&server, "bob").await,
-    );
+    let (mut ann, mut bob) = (signed_in(&server, "ann").await, signed_in(&server, "bob").await);
     register(&mut ann).await;
     let (backup, ..) = server.backend.copy();
     register(&mut bob).await;
@@ -404,13 +374,7 @@ async fn the_pages_explain_a_lost_position_and_a_lost_draw() {
     server.backend.restore_ledgers(&backup, 1);
     ann.open(&room).await.has_not("technical failure");
     let draw = room.replace("/queue", "/draw");
-    wait(
-        &server,
-        &mut ann,
-        &draw,
-        "The shop was restored to an earlier state",
-    )
-    .await;
+    wait(&server, &mut ann, &draw, "The shop was restored to an earlier state").await;
     bob.open(&room)
         .await
         .has("Your place was lost in a technical failure. We are sorry. Please join again.");
@@ -425,9 +389,7 @@ async fn the_pages_explain_a_lost_position_and_a_lost_draw() {
     let timeline = olga.click(&live, "Decide about the draw").await;
     let root = "0".repeat(64);
     let fields = [("root-1", root.as_str()), ("round-1", "7")];
-    let refused = olga
-        .press(&timeline, "Repeat the published draw", &fields)
-        .await;
+    let refused = olga.press(&timeline, "Repeat the published draw", &fields).await;
     refused.has("This is not the fingerprint of the present list.");
     let decided = olga.press(&refused, "Order a new draw", &[]).await;
     decided.has("A new draw replaces any from before a technical failure.");
@@ -444,10 +406,8 @@ async fn a_hold_of_free_tickets_awaits_no_payment() {
     assert!(server.state.history.set(history).is_ok());
     let free_night = async |day: u8, night_of: Option<&str>| {
         let change = |event: &mut Value| {
-            event["about"] =
-                json!({"starts_at": format!("2040-07-0{day}T19:00:00Z"), "time_zone": "UTC"});
-            event["sections"] =
-                json!([{"name": "Stalls", "rows": 1, "seats_per_row": 2, "price": 0}]);
+            event["about"] = json!({"starts_at": format!("2040-07-0{day}T19:00:00Z"), "time_zone": "UTC"});
+            event["sections"] = json!([{"name": "Stalls", "rows": 1, "seats_per_row": 2, "price": 0}]);
             event["night_of"] = json!(night_of);
         };
         server.event(change).await
@@ -464,13 +424,7 @@ async fn a_hold_of_free_tickets_awaits_no_payment() {
     let seats = ann.open(&format!("/e/{first}/seats")).await;
     ann.find(&seats, &[("count", "2")]).await;
 
-    let held = wait(
-        &server,
-        &mut ann,
-        &room,
-        "Reserved, not yet confirmed 2 Jul",
-    )
-    .await;
+    let held = wait(&server, &mut ann, &room, "Reserved, not yet confirmed 2 Jul").await;
     held.has("Reserved, not yet confirmed. 2 for Sun 1 Jul 2040");
     held.has_not("payment");
 }

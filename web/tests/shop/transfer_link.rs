@@ -25,21 +25,10 @@ async fn mail(server: &TestServer, start: &str) -> String {
 }
 
 in_both_placements!(a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name);
-async fn a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name(
-    placement: Placement,
-) {
+async fn a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name(placement: Placement) {
     let backend = LocalBackend::new(SHARDS).placed(placement);
-    let server = TestServer::with_backend(backend, |config| {
-        config.shop.public_url = Some(SITE.to_owned())
-    })
-    .await;
-    assert!(
-        server
-            .state
-            .history
-            .set(Arc::new(LatestOrder::default()))
-            .is_ok()
-    );
+    let server = TestServer::with_backend(backend, |config| config.shop.public_url = Some(SITE.to_owned())).await;
+    assert!(server.state.history.set(Arc::new(LatestOrder::default())).is_ok());
     let describe = |event: &mut Value| {
         event["ticket_types"] = json!([{"name": "Adult"}, {"name": "Child"}]);
         event["sections"] = json!([{"name": "A", "rows": 2, "seats_per_row": 9, "price": 5000, "type_prices": [3000]}]);
@@ -71,10 +60,7 @@ async fn a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name(
     ann.press(&form, "Send tickets", &fields).await;
     let tickets = ann.open(&order).await;
     tickets.has("Transfer pending");
-    tickets.has(&format!(
-        "Order {}",
-        order[order.len() - 6..].to_uppercase()
-    ));
+    tickets.has(&format!("Order {}", order[order.len() - 6..].to_uppercase()));
 
     let offer = mail(&server, "ann@example.org sent you a ticket").await;
     let link = offer.split_once(SITE).expect("a link").1.trim();
@@ -90,14 +76,8 @@ async fn a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name(
         }
     }
     let route = link.replace("/offers", "/api/v1/ticket-offers/preview");
-    let preview = server
-        .get(&route, &cleo.cookies["usher_session"])
-        .await
-        .expect(200);
-    assert_eq!(
-        (&preview["ticket_ids"], &preview["words"]),
-        (&json!([]), &json!(""))
-    );
+    let preview = server.get(&route, &cleo.cookies["usher_session"]).await.expect(200);
+    assert_eq!((&preview["ticket_ids"], &preview["words"]), (&json!([]), &json!("")));
     let truncated = guest.open(&link[..link.len() - 4]).await;
     truncated.has("This link is no longer valid.");
 
@@ -128,17 +108,14 @@ async fn a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name(
     let page = cleo.open("/offers").await;
     cleo.press(&page, "Deutsch", &[]).await;
     let form = ben.open(&format!("{order}/pass-on")).await;
-    ben.press(&form, "Send tickets", &[("email", "cleo@example.org")])
-        .await;
+    ben.press(&form, "Send tickets", &[("email", "cleo@example.org")]).await;
     let form = ben.open(&format!("{order}/return")).await;
     let ticket = form.values("ticket").remove(0);
     let last_step = ben.press(&form, "Continue", &[("ticket", &ticket)]).await;
     last_step.has(DATE);
     last_step.has("A Row 1");
     last_step.has("cancels its pending transfer");
-    ben.press(&last_step, "Confirm return (€45 back)", &[])
-        .await
-        .has(DATE);
+    ben.press(&last_step, "Confirm return (€45 back)", &[]).await.has(DATE);
     let mails = server.get("/dev/mails", "").await.expect(200).to_string();
     for text in ["möchte Tickets an Sie weitergeben", "Tickets zurückgezogen"] {
         assert!(mails.contains(text), "{text} in {mails}");

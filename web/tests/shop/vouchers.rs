@@ -35,14 +35,7 @@ async fn an_organizer_makes_a_code_and_a_buyer_pays_less(placement: Placement) {
     let path = format!("/organizer/events/{event}/vouchers");
     let page = olga.open(&path).await;
     page.has("No promo codes yet.");
-    for end in [
-        "vouchers",
-        "correct",
-        "seats",
-        "questions",
-        "standby",
-        "review",
-    ] {
+    for end in ["vouchers", "correct", "seats", "questions", "standby", "review"] {
         let page = olga.open(&format!("/organizer/events/{event}/{end}")).await;
         let (_, body) = page.html.split_once("<body").expect("a page");
         assert!(body.contains("1 January"), "{end}");
@@ -85,23 +78,15 @@ async fn an_organizer_makes_a_code_and_a_buyer_pays_less(placement: Placement) {
     let dearer = ann.press(&cheaper, "Pay €119", &without).await;
     dearer.has("Pay €136");
     // Whoever types the code and pays at once sees the new price first.
-    let cheaper = ann
-        .press(&dearer, "Pay €136", &[("code", "SCHOOL27")])
-        .await;
+    let cheaper = ann.press(&dearer, "Pay €136", &[("code", "SCHOOL27")]).await;
     let tickets = ann.press(&cheaper, "Pay €119", &[]).await;
     tickets.has("Your tickets are confirmed");
     let page = olga.open(&path).await;
     page.has("2 used");
     page.has("1 left");
     // The last ticket of the code is shown at its price, in the code's category only.
-    let (link, choose) = (
-        format!("/e/{event}/code?code=school27"),
-        format!("/e/{event}/seats"),
-    );
-    let (mut ben, mut cleo) = (
-        signed_in(&server, "ben").await,
-        signed_in(&server, "cleo").await,
-    );
+    let (link, choose) = (format!("/e/{event}/code?code=school27"), format!("/e/{event}/seats"));
+    let (mut ben, mut cleo) = (signed_in(&server, "ben").await, signed_in(&server, "cleo").await);
     // Ann has reached the limit per person.
     ann.open(&link).await.has("has reached its usage limit");
     ben.open(&link).await;
@@ -130,9 +115,7 @@ async fn a_link_with_a_code_opens_the_seats_that_are_kept(placement: Placement) 
     let server = placement.server().await;
     let event = theatre(&server).await;
     let mut olga = organizer(&server).await;
-    let page = olga
-        .open(&format!("/organizer/events/{event}/vouchers"))
-        .await;
+    let page = olga.open(&format!("/organizer/events/{event}/vouchers")).await;
     let guests = [
         ("code", "NORDBANK"),
         ("gives", "price"),
@@ -147,9 +130,7 @@ async fn a_link_with_a_code_opens_the_seats_that_are_kept(placement: Placement) 
     olga.press(&made, "Create promo code", &for_one).await;
     let mut ben = signed_in(&server, "ben").await;
     ben.open(&format!("/e/{event}/code?code=single")).await;
-    ben.open(&format!("/e/{event}"))
-        .await
-        .has("Promo code: single");
+    ben.open(&format!("/e/{event}")).await.has("Promo code: single");
     let seats = ben.open(&format!("/e/{event}/seats")).await;
     let both = [("seat", "Stalls-1-1"), ("seat", "Stalls-1-2")];
     let refused = ben.press(&seats, "Reserve seats", &both).await;

@@ -18,7 +18,8 @@ async fn the_page_of_an_order_has_links_to_both_wallets() {
     let key = String::from_utf8(chain.read("pass.key")).expect("a text");
     // Makes the link as long as with a logo, long names and codes that change.
     let key_id = "c".repeat(2_500);
-    let account = json!({"type": "service_account", "client_email": "a@b.example", "private_key_id": key_id, "private_key": key});
+    let account =
+        json!({"type": "service_account", "client_email": "a@b.example", "private_key_id": key_id, "private_key": key});
     let google = ServiceAccount::read(account.to_string().as_bytes(), "17");
     let keys = WalletKeys {
         apple: Some(chain.certificate()),
@@ -30,18 +31,13 @@ async fn the_page_of_an_order_has_links_to_both_wallets() {
     let mut ann = signed_in(&server, "ann").await;
     let tickets = ann.buy(&event).await;
     let file = ann.click(&tickets, "Add to Apple Wallet").await;
-    assert_eq!(
-        file.header("content-type"),
-        "application/vnd.apple.pkpasses"
-    );
+    assert_eq!(file.header("content-type"), "application/vnd.apple.pkpasses");
     tickets.has("Add to Google Wallet (2 of 2)");
     let (_, link) = tickets.html.split_once("\"/t/").expect("a link");
     let ticket = link.split('"').next().expect("it ends");
     let path = format!("/t/{ticket}");
     let cookies = ann.cookies.iter();
-    let cookies: Vec<String> = cookies
-        .map(|(name, value)| format!("{name}={value}"))
-        .collect();
+    let cookies: Vec<String> = cookies.map(|(name, value)| format!("{name}={value}")).collect();
     let request = Request::get(&path).header("cookie", cookies.join("; "));
     let answer = ann.send(&path, request.body(Body::empty()).expect("a request"));
     let answer = answer.await;
@@ -49,10 +45,7 @@ async fn the_page_of_an_order_has_links_to_both_wallets() {
     assert_eq!(answer.header("cache-control"), "no-store");
     let refresh = answer.html.split_once("content=\"0;url=");
     let (_, target) = refresh.expect("the page leads on");
-    assert!(
-        target.starts_with("https://pay.google.com/gp/v/save/"),
-        "{target}"
-    );
+    assert!(target.starts_with("https://pay.google.com/gp/v/save/"), "{target}");
 }
 
 #[tokio::test]

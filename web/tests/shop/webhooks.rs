@@ -33,10 +33,7 @@ impl Receiver {
 }
 
 impl WebhookTransport for Receiver {
-    fn post<'a>(
-        &'a self,
-        request: &'a WebhookRequest,
-    ) -> BoxFuture<'a, Result<WebhookAnswer, WebhookError>> {
+    fn post<'a>(&'a self, request: &'a WebhookRequest) -> BoxFuture<'a, Result<WebhookAnswer, WebhookError>> {
         let status = self.status.load(Ordering::SeqCst);
         if status == 200 {
             let mut accepted = self.accepted.lock().expect("no panic");
@@ -44,12 +41,7 @@ impl WebhookTransport for Receiver {
         }
         // No retry comes by itself during the test.
         let retry_after = Some("3600".to_owned());
-        Box::pin(async move {
-            Ok(WebhookAnswer {
-                status,
-                retry_after,
-            })
-        })
+        Box::pin(async move { Ok(WebhookAnswer { status, retry_after }) })
     }
 }
 
@@ -131,9 +123,7 @@ async fn a_webhook_is_added_edited_and_deleted_and_refusals_keep_the_input() {
     };
     let refused = olga.press(&unticked, "Save", &[("event_id", "")]).await;
     refused.has("Select at least one of these types.");
-    let page = olga
-        .press(&refused, "Save", &[("types", "order_paid")])
-        .await;
+    let page = olga.press(&refused, "Save", &[("types", "order_paid")]).await;
     for text in ["Saved.", "CRM <b>", "All events", "order_paid"] {
         page.has(text);
     }

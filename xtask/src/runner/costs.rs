@@ -57,11 +57,7 @@ pub struct Costs(Vec<Cost>);
 
 impl Costs {
     /// Runs `work`, and records the CPU time of the processes that it starts, also if it fails.
-    pub fn measure(
-        &mut self,
-        part: Part,
-        work: impl FnOnce() -> Result<(), String>,
-    ) -> Result<(), String> {
+    pub fn measure(&mut self, part: Part, work: impl FnOnce() -> Result<(), String>) -> Result<(), String> {
         let before_s = children_s()?;
         let (result, calculation_s) = std::thread::scope(|scope| {
             let (running, ended) = mpsc::channel();

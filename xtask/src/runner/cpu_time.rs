@@ -53,10 +53,7 @@ pub(super) fn runner_setting(folder: &RunFolder) -> Result<String, String> {
     let words = [link, "cpu-time".into(), folder.file(FILE)];
     let words = words.each_ref().map(|word| word.to_string_lossy());
     // A JSON array of strings is valid TOML.
-    Ok(format!(
-        "target.'cfg(all())'.runner={}",
-        serde_json::json!(words)
-    ))
+    Ok(format!("target.'cfg(all())'.runner={}", serde_json::json!(words)))
 }
 
 /// Runs a test program, and ends this process with its exit code, or with 128 plus the number of the signal that has ended it.

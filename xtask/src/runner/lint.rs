@@ -43,15 +43,10 @@ mod tests {
 
     #[test]
     fn warnings_and_errors_are_found_and_their_count_is_not_one_of_them() {
-        let line = |level, spans| {
-            format!(r#"{{"message":{{"level":"{level}","spans":{spans},"rendered":"unused"}}}}"#)
-        };
+        let line = |level, spans| format!(r#"{{"message":{{"level":"{level}","spans":{spans},"rendered":"unused"}}}}"#);
         assert_eq!(warning(&line("warning", "[{}]")).as_deref(), Some("unused"));
         assert_eq!(warning(&line("error", "[]")).as_deref(), Some("unused"));
         assert_eq!(warning(&line("warning", "[]")), None);
-        assert_eq!(
-            warning(r#"{"reason":"build-finished","success":true}"#),
-            None
-        );
+        assert_eq!(warning(r#"{"reason":"build-finished","success":true}"#), None);
     }
 }

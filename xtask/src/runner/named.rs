@@ -12,11 +12,7 @@ use crate::shared_build::{Packages, shared_cargo};
 ///
 /// # Errors
 /// If one of them fails, does not exist, or lacks a program that it needs.
-pub fn named_tests(
-    target: &str,
-    names: &[&str],
-    variables: &[(&str, OsString)],
-) -> Result<(), String> {
+pub fn named_tests(target: &str, names: &[&str], variables: &[(&str, OsString)]) -> Result<(), String> {
     let folder = RunFolder::create()?;
     let mut run = shared_cargo(&["test", target], Packages::All);
     run.args(["--", "--nocapture", "--exact"])

@@ -113,8 +113,7 @@ fn path_with_runner() -> Result<OsString, String> {
         return Ok(path);
     }
     let program = test_programs::cargo("cargo-nextest", "cargo-nextest@0.9.143");
-    let program =
-        program.ok_or("the tests need cargo-nextest: cargo install --locked cargo-nextest")?;
+    let program = program.ok_or("the tests need cargo-nextest: cargo install --locked cargo-nextest")?;
     let folders = std::env::split_paths(&path);
     let folders = program.parent().map(Into::into).into_iter().chain(folders);
     std::env::join_paths(folders).map_err(|error| error.to_string())
@@ -122,10 +121,7 @@ fn path_with_runner() -> Result<OsString, String> {
 
 /// Run, passed and skipped tests of a line such as `Summary [ 61.2s] 10 tests run: 8 passed (1 slow), 2 failed, 1 skipped`.
 fn summary(line: &str) -> Option<[u64; 3]> {
-    let (_, line) = line
-        .trim_start()
-        .strip_prefix("Summary [")?
-        .split_once("] ")?;
+    let (_, line) = line.trim_start().strip_prefix("Summary [")?.split_once("] ")?;
     let (run, counts) = line.split_once(" run: ")?;
     let number = |text: &str| text.split(['/', ' ']).next()?.parse().ok();
     let count = |name: &str| {

@@ -95,11 +95,7 @@ impl Run {
     }
 
     fn kind(self) -> &'static str {
-        if self.has_step_crashes() {
-            "steps"
-        } else {
-            "run"
-        }
+        if self.has_step_crashes() { "steps" } else { "run" }
     }
 
     fn seed(self, from: u64) -> u64 {
@@ -260,14 +256,9 @@ fn never_violated(sum: &Sum) -> Result<Vec<String>, String> {
     println!("\n| property | violated by |\n|---|---|");
     for name in listed.lines() {
         let bugs = sum.by_property.get(name).map(|bugs| bugs.join(", "));
-        println!(
-            "| `{name}` | {} |",
-            bugs.unwrap_or_else(|| "**no bug**".to_owned())
-        );
+        println!("| `{name}` | {} |", bugs.unwrap_or_else(|| "**no bug**".to_owned()));
     }
-    let never = listed
-        .lines()
-        .filter(|name| !sum.by_property.contains_key(*name));
+    let never = listed.lines().filter(|name| !sum.by_property.contains_key(*name));
     Ok(never.map(str::to_owned).collect())
 }
 
@@ -319,9 +310,7 @@ fn row(bug: Bug, search: &Search, args: &Args) -> String {
         }
         None => {
             let (seeds, hit_runs) = (args.seeds, search.hit_runs);
-            format!(
-                "| `{name}` | {story} | > {seeds} | **not caught** (reached in {hit_runs} runs) |"
-            )
+            format!("| `{name}` | {story} | > {seeds} | **not caught** (reached in {hit_runs} runs) |")
         }
     }
 }
@@ -377,13 +366,7 @@ mod tests {
     #[test]
     fn every_fifth_run_has_injected_crashes_and_no_seed_is_left_out() {
         let runs = [0, 3, 4, 5, 9].map(|number| (Run(number).kind(), Run(number).seed(7)));
-        let expected = [
-            ("run", 7),
-            ("run", 10),
-            ("steps", 7),
-            ("run", 11),
-            ("steps", 8),
-        ];
+        let expected = [("run", 7), ("run", 10), ("steps", 7), ("run", 11), ("steps", 8)];
         assert_eq!(runs, expected);
     }
 

@@ -76,10 +76,7 @@ fn program(profile: &str) -> PathBuf {
 pub fn sim(words: &[&str]) -> Command {
     let profile = PROFILE.get().expect("it was built first");
     let mut command = Command::new(program(profile));
-    command
-        .args(words)
-        .env("RUST_BACKTRACE", "0")
-        .current_dir(root());
+    command.args(words).env("RUST_BACKTRACE", "0").current_dir(root());
     command
 }
 
@@ -117,9 +114,7 @@ fn end_after(limit: Duration, process: u32) -> mpsc::Sender<()> {
     std::thread::spawn(move || {
         if dropped.recv_timeout(limit) == Err(mpsc::RecvTimeoutError::Timeout) {
             // The process may have ended in the meantime.
-            let _ = Command::new("kill")
-                .args(["-9", &process.to_string()])
-                .status();
+            let _ = Command::new("kill").args(["-9", &process.to_string()]).status();
         }
     });
     watch
@@ -174,10 +169,7 @@ impl Report {
         if self.held {
             return Vec::new();
         }
-        let said: Vec<&str> = self
-            .lines("BROKEN")
-            .filter_map(|line| line.split(':').next())
-            .collect();
+        let said: Vec<&str> = self.lines("BROKEN").filter_map(|line| line.split(':').next()).collect();
         if said.is_empty() { vec!["panic"] } else { said }
     }
 

@@ -32,8 +32,7 @@ pub fn run() -> Result<(), String> {
     for (file, report) in files.iter().zip(reports.values()) {
         let name = file.file_name().unwrap_or_default().to_string_lossy();
         let text = std::fs::read_to_string(file).map_err(|error| format!("{name}: {error}"))?;
-        let plan: Value =
-            serde_json::from_str(&text).map_err(|error| format!("{name}: {error}"))?;
+        let plan: Value = serde_json::from_str(&text).map_err(|error| format!("{name}: {error}"))?;
         let broken = report.broken();
         let as_it_should = if plan["planted"].is_string() {
             plan["breaks"]

@@ -118,11 +118,7 @@ pub fn run(args: &Args) -> Result<(), String> {
     let wanted = args.property.clone().or(first.first().cloned());
     search.property = wanted.ok_or("this plan breaks no promise: there is nothing to shrink")?;
     if !first.contains(&search.property) {
-        return Err(format!(
-            "{} does not fail, but {}",
-            search.property,
-            first.join(", ")
-        ));
+        return Err(format!("{} does not fail, but {}", search.property, first.join(", ")));
     }
     println!("shrinking while {} fails", search.property);
     loop {
@@ -143,14 +139,9 @@ pub fn run(args: &Args) -> Result<(), String> {
     plan["story"] = json!(args.story);
     let after = args.bug.as_deref().unwrap_or(&search.property).to_owned();
     let name = args.name.clone().unwrap_or(after);
-    let path = root()
-        .join("sim-tests/regressions")
-        .join(format!("{name}.json"));
+    let path = root().join("sim-tests/regressions").join(format!("{name}.json"));
     write(&path, &plan)?;
-    println!(
-        "kept as sim-tests/regressions/{name}.json: {}",
-        words(&plan)
-    );
+    println!("kept as sim-tests/regressions/{name}.json: {}", words(&plan));
     println!("repeat with: cargo xtask sim replay sim-tests/regressions/{name}.json");
     Ok(())
 }
@@ -173,9 +164,7 @@ fn write(path: &Path, plan: &Value) -> Result<(), String> {
 }
 
 fn length(plan: &Value, list: &str) -> usize {
-    plan.pointer(list)
-        .and_then(Value::as_array)
-        .map_or(0, Vec::len)
+    plan.pointer(list).and_then(Value::as_array).map_or(0, Vec::len)
 }
 
 fn size(plan: &Value) -> usize {
@@ -183,11 +172,7 @@ fn size(plan: &Value) -> usize {
 }
 
 fn words(plan: &Value) -> String {
-    format!(
-        "{} faults, {} people",
-        length(plan, "/faults"),
-        length(plan, "/people")
-    )
+    format!("{} faults, {} people", length(plan, "/faults"), length(plan, "/people"))
 }
 
 impl Search {

@@ -43,16 +43,13 @@ impl Sum {
         for line in report.lines() {
             let words: Vec<&str> = line.split_whitespace().collect();
             match words[..] {
-                ["simulated", seconds, ..] => {
-                    self.simulated_s += seconds.parse::<f64>().unwrap_or(0.0)
-                }
+                ["simulated", seconds, ..] => self.simulated_s += seconds.parse::<f64>().unwrap_or(0.0),
                 ["crashes", count] => self.crashes += number(count),
                 ["ended", fate, count] => {
                     *self.ended.entry(fate.to_owned()).or_default() += number(count);
                 }
                 ["crash", step, side, moment, count] => {
-                    let column =
-                        2 * usize::from(side == "OtherShard") + usize::from(moment == "Applied");
+                    let column = 2 * usize::from(side == "OtherShard") + usize::from(moment == "Applied");
                     self.steps.entry(step.to_owned()).or_default()[column] += number(count);
                 }
                 _ => {}
@@ -65,15 +62,9 @@ impl Sum {
             "{:<24} {:>9} {:>9} {:>9} {:>9} {:>7}",
             "leader dies at", "appended", "applied", "appended", "applied", "all"
         );
-        println!(
-            "{:<24} {:>19} {:>19}",
-            "", "the step's own", "the other side's"
-        );
+        println!("{:<24} {:>19} {:>19}", "", "the step's own", "the other side's");
         for (step, [a, b, c, d]) in &self.steps {
-            println!(
-                "{step:<24} {a:>9} {b:>9} {c:>9} {d:>9} {:>7}",
-                a + b + c + d
-            );
+            println!("{step:<24} {a:>9} {b:>9} {c:>9} {d:>9} {:>7}", a + b + c + d);
         }
         let ended: Vec<_> = self
             .ended
@@ -121,8 +112,6 @@ pub fn run(args: &Args) -> Result<(), String> {
     );
     match sum.failed.first() {
         None => Ok(()),
-        Some(seed) => Err(format!(
-            "repeat one with: cargo xtask sim steps --seed {seed}"
-        )),
+        Some(seed) => Err(format!("repeat one with: cargo xtask sim steps --seed {seed}")),
     }
 }

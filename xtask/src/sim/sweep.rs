@@ -142,11 +142,7 @@ fn never(counts: &BTreeMap<String, u64>) -> impl Iterator<Item = &str> {
 /// Runs seeds in parallel. Prints every failed seed with the command that repeats it, and how often each fault
 /// was injected and each marked branch was reached. `may_start` is asked before each seed, with the seed and with
 /// whether the sweep would fail for a route without success if it ended now.
-pub fn run(
-    from: u64,
-    seeds: u64,
-    may_start: impl Fn(u64, bool) -> bool + Sync,
-) -> Result<(), String> {
+pub fn run(from: u64, seeds: u64, may_start: impl Fn(u64, bool) -> bool + Sync) -> Result<(), String> {
     let started = now();
     let mut sum = Sum {
         planned: seeds,
@@ -158,10 +154,7 @@ pub fn run(
         sum.add(seed, &report);
         if !report.held {
             let broken = report.broken().join(", ");
-            println!(
-                "seed {seed} FAILED at commit {commit}: {broken}\n{}",
-                report.text
-            );
+            println!("seed {seed} FAILED at commit {commit}: {broken}\n{}", report.text);
         }
         if progress {
             let minutes = started.elapsed().as_secs_f64() / 60.0;
@@ -211,29 +204,15 @@ mod tests {
 
     #[test]
     fn a_route_that_is_only_refused_fails_the_sweep_with_its_statuses() {
-        let counts = |rows: &[(&str, u64)]| {
-            rows.iter()
-                .map(|(name, count)| (name.to_string(), *count))
-                .collect()
-        };
+        let counts = |rows: &[(&str, u64)]| rows.iter().map(|(name, count)| (name.to_string(), *count)).collect();
         let sum = Sum {
             planned: ROUTE_SEEDS,
             seeds: ROUTE_SEEDS,
-            routes: counts(&[
-                ("feed", 0),
-                ("order_print", 0),
-                ("orders_list", 0),
-                ("reserve", 9),
-            ]),
-            refusals: counts(&[
-                ("order_print 409", 3),
-                ("orders_list 503", 2),
-                ("reserve 409", 1),
-            ]),
+            routes: counts(&[("feed", 0), ("order_print", 0), ("orders_list", 0), ("reserve", 9)]),
+            refusals: counts(&[("order_print 409", 3), ("orders_list 503", 2), ("reserve 409", 1)]),
             ..Sum::default()
         };
-        let expected =
-            "none of 100 seeds has called with success: feed (no answer), order_print (3 x 409)";
+        let expected = "none of 100 seeds has called with success: feed (no answer), order_print (3 x 409)";
         assert_eq!(sum.gaps(), Err(expected.to_owned()));
     }
 

@@ -9,12 +9,7 @@ use sale::checkout::pay::{self, PayOutcome};
 
 use crate::CoreState;
 
-pub async fn order_pay(
-    state: &CoreState,
-    caller: Caller,
-    id: &str,
-    request: PayRequest,
-) -> Result<Response, Problem> {
+pub async fn order_pay(state: &CoreState, caller: Caller, id: &str, request: PayRequest) -> Result<Response, Problem> {
     pay::pay(state, caller, id, request).await.map(respond)
 }
 
@@ -27,11 +22,7 @@ pub async fn order_pay_resume(
     pay::resume(state, caller, id, request).await.map(respond)
 }
 
-pub async fn order_pay_abandon(
-    state: &CoreState,
-    caller: Caller,
-    id: &str,
-) -> Result<Response, Problem> {
+pub async fn order_pay_abandon(state: &CoreState, caller: Caller, id: &str) -> Result<Response, Problem> {
     pay::abandon(state, caller, id).await.map(respond)
 }
 

@@ -11,11 +11,7 @@ use wallets::apple::{PASS_TYPE, PASSES_TYPE};
 
 use crate::{CoreState, download};
 
-pub async fn ticket_apple_wallet(
-    state: &CoreState,
-    caller: Caller,
-    id: &str,
-) -> Result<Response, Problem> {
+pub async fn ticket_apple_wallet(state: &CoreState, caller: Caller, id: &str) -> Result<Response, Problem> {
     let pass = files::apple_pass(state, &state.app.wallet_pictures, &caller, id).await?;
     Ok(pass_file(pass))
 }
@@ -29,17 +25,11 @@ pub async fn order_apple_wallet(
     let passes = files::apple_passes(state, &state.app.wallet_pictures, &caller, id, query).await?;
     Ok(match passes {
         ApplePasses::Single(pass) => pass_file(pass),
-        ApplePasses::Bundle(bundle) => {
-            download::attachment(PASSES_TYPE, "tickets.pkpasses", bundle)
-        }
+        ApplePasses::Bundle(bundle) => download::attachment(PASSES_TYPE, "tickets.pkpasses", bundle),
     })
 }
 
-pub async fn ticket_google_wallet(
-    state: &CoreState,
-    caller: Caller,
-    id: &str,
-) -> Result<Response, Problem> {
+pub async fn ticket_google_wallet(state: &CoreState, caller: Caller, id: &str) -> Result<Response, Problem> {
     let link = files::google_link(state, &caller, id).await?;
     Ok((download::PRIVATE, axum::Json(link)).into_response())
 }

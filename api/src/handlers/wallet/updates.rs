@@ -18,12 +18,10 @@ pub async fn wallet_device_add(
     body: DevicePushToken,
 ) -> Result<StatusCode, Problem> {
     let pass = credentials(pass_type, id, headers);
-    Ok(
-        match updates::register(state, pass, device, &body.push_token).await? {
-            Registration::Created => StatusCode::CREATED,
-            Registration::Renewed => StatusCode::OK,
-        },
-    )
+    Ok(match updates::register(state, pass, device, &body.push_token).await? {
+        Registration::Created => StatusCode::CREATED,
+        Registration::Renewed => StatusCode::OK,
+    })
 }
 
 pub async fn wallet_device_remove(
@@ -42,12 +40,10 @@ pub async fn wallet_passes_updated(
     pass_type: &str,
     query: UpdatedSince,
 ) -> Result<Response, Problem> {
-    Ok(
-        match updates::updated_passes(state, pass_type, device, query).await? {
-            Some(passes) => axum::Json(passes).into_response(),
-            None => StatusCode::NO_CONTENT.into_response(),
-        },
-    )
+    Ok(match updates::updated_passes(state, pass_type, device, query).await? {
+        Some(passes) => axum::Json(passes).into_response(),
+        None => StatusCode::NO_CONTENT.into_response(),
+    })
 }
 
 pub async fn wallet_pass_show(
@@ -59,20 +55,9 @@ pub async fn wallet_pass_show(
     let pass = credentials(pass_type, id, headers);
     let since = headers.get(header::IF_MODIFIED_SINCE);
     let since = since.and_then(|value| value.to_str().ok());
-    let latest = updates::latest_pass(
-        state,
-        &state.app.wallet_pictures,
-        &state.app.pass_versions,
-        pass,
-        since,
-    )
-    .await?;
+    let latest = updates::latest_pass(state, &state.app.wallet_pictures, &state.app.pass_versions, pass, since).await?;
     Ok(match latest {
-        Some(pass) => (
-            [(header::LAST_MODIFIED, pass.last_modified)],
-            pass_file(pass.file),
-        )
-            .into_response(),
+        Some(pass) => ([(header::LAST_MODIFIED, pass.last_modified)], pass_file(pass.file)).into_response(),
         None => (StatusCode::NOT_MODIFIED, crate::download::PRIVATE).into_response(),
     })
 }
@@ -82,11 +67,7 @@ pub async fn wallet_device_log(_: &CoreState, body: DeviceLog) -> Result<(), Pro
     Ok(())
 }
 
-fn credentials<'a>(
-    pass_type: &'a str,
-    serial_number: &'a str,
-    headers: &'a HeaderMap,
-) -> PassCredentials<'a> {
+fn credentials<'a>(pass_type: &'a str, serial_number: &'a str, headers: &'a HeaderMap) -> PassCredentials<'a> {
     let authorization = headers.get(header::AUTHORIZATION);
     PassCredentials {
         pass_type,

@@ -178,10 +178,7 @@ async fn a_chargeback_from_before_version_7_is_found_by_its_later_reports() {
         amount: Money(4_000),
         reason: "general".to_owned(),
     };
-    let (backend, report) = (
-        &sale.server.backend,
-        earlier.command(id, 1, None, 0, Vec::new()),
-    );
+    let (backend, report) = (&sale.server.backend, earlier.command(id, 1, None, 0, Vec::new()));
     let recorded = backend.propose(id.home(), report, Duration::from_secs(5));
     recorded.await.unwrap().outcome.unwrap();
     sale.send_all().await;

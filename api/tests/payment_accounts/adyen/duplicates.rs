@@ -39,10 +39,7 @@ impl<'a> Movement<'a> {
     fn fail(&self, failure: Failure) -> Event {
         let failed = match &self.refund {
             Some(refund) => self.sale.account().fail_refund_with(refund, failure),
-            None => self
-                .sale
-                .account()
-                .fail_capture_with(&self.payment, failure),
+            None => self.sale.account().fail_capture_with(&self.payment, failure),
         };
         failed.unwrap();
         self.sale.last_events(1).remove(0)

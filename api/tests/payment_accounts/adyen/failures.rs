@@ -10,14 +10,7 @@ use test_server::server::Answer;
 use super::{Order, Sale, alarms, until};
 
 const DAY_MS: u64 = 86_400_000;
-pub(super) const ORDERS_OF_THREE: [[usize; 3]; 6] = [
-    [0, 1, 2],
-    [0, 2, 1],
-    [1, 0, 2],
-    [1, 2, 0],
-    [2, 0, 1],
-    [2, 1, 0],
-];
+pub(super) const ORDERS_OF_THREE: [[usize; 3]; 6] = [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]];
 
 impl Order<'_> {
     pub(super) async fn as_operator(&self) -> Value {
@@ -54,9 +47,8 @@ impl Sale {
         let olga = self.server.token("olga", "organizer").await;
         let path = format!("/api/v1/orders/{order}");
         let shown = self.server.get(&path, &olga).await.expect(200);
-        let tickets = [0, 1].map(|at| {
-            json!({"ticket_id": shown["ticket_ids"][at], "seat_id": format!("B-left-1-{}", at + 1)})
-        });
+        let tickets =
+            [0, 1].map(|at| json!({"ticket_id": shown["ticket_ids"][at], "seat_id": format!("B-left-1-{}", at + 1)}));
         let path = format!("/api/v1/organizer/orders/{order}/move");
         let request = json!({"event_id": event, "tickets": tickets});
         self.server.post(&path, &olga, request).await
@@ -94,8 +86,7 @@ async fn a_failed_capture_suspends_its_order_and_its_exchange_until_adyen_repeat
 }
 
 #[tokio::test]
-async fn a_second_failure_of_a_capture_suspends_in_every_order_until_a_report_shows_its_repetition()
-{
+async fn a_second_failure_of_a_capture_suspends_in_every_order_until_a_report_shows_its_repetition() {
     let sale = Sale::start().await;
     for (row, turns) in (1..).zip(ORDERS_OF_THREE) {
         let (order, payment) = sale.buy(row, "visa").await;
@@ -222,9 +213,7 @@ async fn a_refund_in_the_customer_area_replaces_a_failed_one_and_voids_no_other_
         sale.account().refund_refusal = Some(test_adyen::NO_FUNDS.to_owned());
         order.refund(Value::Null).await;
         let refusal = sale.await_event("CANCEL_OR_REFUND", &payment).await;
-        sale.account()
-            .refund_in_customer_area(&payment, 10_000)
-            .unwrap();
+        sale.account().refund_in_customer_area(&payment, 10_000).unwrap();
         let mut events = sale.last_events(2);
         match row {
             2 => events.reverse(),
@@ -285,8 +274,7 @@ async fn a_refund_in_the_customer_area_that_has_preempted_ushers_becomes_a_debt_
     sale.send(std::slice::from_ref(&rest)).await;
     assert_eq!(order.refunds().await, [10_000, 0, 3_000]);
     assert!(order.read(Ledger::has_unknown_refund));
-    sale.send(&[sale.await_event("REFUND", &payment).await])
-        .await;
+    sale.send(&[sale.await_event("REFUND", &payment).await]).await;
     assert_eq!(order.refunds().await, [10_000, 0, 0]);
     assert_eq!(alarms(&sale.server).await, before);
     let code = "REFUNDED_REVERSED";
@@ -374,15 +362,10 @@ async fn the_repetition_of_a_refund_that_a_person_has_replaced_is_a_loss() {
     let sale = Sale::start().await;
     let (ann, payment) = sale.buy(1, "visa").await;
     ann.refund(Value::Null).await;
-    let own = sale
-        .await_event("CANCEL_OR_REFUND", &payment)
-        .await
-        .reference;
+    let own = sale.await_event("CANCEL_OR_REFUND", &payment).await.reference;
     sale.account().fail_refund(&own).unwrap();
     sale.send_all().await;
-    sale.account()
-        .refund_in_customer_area(&payment, 10_000)
-        .unwrap();
+    sale.account().refund_in_customer_area(&payment, 10_000).unwrap();
     sale.send_all().await;
     sale.account().repeat_refund(&own).unwrap();
     sale.send_all().await;
@@ -426,10 +409,7 @@ async fn a_chargeback_replaces_a_failed_refund() {
     sale.send(&sale.last_events(3)).await;
     sale.end_expired(11).await;
     assert_eq!(ann.suspension().await, Value::Null);
-    assert_eq!(
-        [ann.money("charged_back").await, ann.money("owed").await],
-        [5_000, 0]
-    );
+    assert_eq!([ann.money("charged_back").await, ann.money("owed").await], [5_000, 0]);
 }
 
 #[tokio::test]
@@ -443,10 +423,7 @@ async fn nothing_is_owed_if_a_capture_and_its_refund_both_fail() {
     sale.send(&sale.last_events(2)).await;
     sale.end_expired(11).await;
     assert_eq!(ann.suspension().await, Value::Null);
-    assert_eq!(
-        [ann.money("failed").await, ann.money("owed").await],
-        [10_000, 0]
-    );
+    assert_eq!([ann.money("failed").await, ann.money("owed").await], [10_000, 0]);
 }
 
 #[tokio::test]

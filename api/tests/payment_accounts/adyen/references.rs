@@ -7,10 +7,7 @@ use super::{Sale, alarms};
 
 #[tokio::test]
 async fn results_are_found_with_the_reference_of_the_payment_and_without_one() {
-    let kinds = [
-        ModificationReference::Payment,
-        ModificationReference::Omitted,
-    ];
+    let kinds = [ModificationReference::Payment, ModificationReference::Omitted];
     for kind in kinds {
         let sale = Sale::start().await;
         sale.account().modification_reference = kind;

@@ -42,20 +42,14 @@ async fn a_failed_capture_voids_tickets_only_when_adyen_no_longer_repeats_it() {
     let (ann, old) = sale.buy(1, "visa").await;
     let (ben, recent) = sale.buy(2, "visa").await;
     let (cem, uncleared) = sale.buy(3, "visa").await;
-    let fail = |payment: &str| {
-        sale.account()
-            .fail_capture_with(payment, Failure::ACQUIRER_ERROR)
-    };
+    let fail = |payment: &str| sale.account().fail_capture_with(payment, Failure::ACQUIRER_ERROR);
     fail(&old).unwrap();
     sale.account().reverse_settlement(&uncleared).unwrap();
     sale.server.backend.advance(11 * 86_400_000);
     fail(&recent).unwrap();
     sale.restore().await;
     assert_eq!(ann.money("failed").await, 10_000);
-    assert_eq!(
-        [ben.money("failed").await, cem.money("failed").await],
-        [0, 0]
-    );
+    assert_eq!([ben.money("failed").await, cem.money("failed").await], [0, 0]);
     assert_eq!([&ann, &ben, &cem].map(is_suspended), [false, true, false]);
 
     sale.account().recapture(&recent).unwrap();
@@ -69,8 +63,7 @@ async fn a_failed_refund_that_adyen_may_repeat_is_no_debt() {
     let sale = Sale::start().await;
     let (ann, payment) = sale.buy(1, "visa").await;
     let ticket = ann.show().await["ticket_ids"][0].clone();
-    ann.refund(serde_json::json!({"ticket_ids": [ticket]}))
-        .await;
+    ann.refund(serde_json::json!({"ticket_ids": [ticket]})).await;
     let refund = sale.await_event("REFUND", &payment).await.reference;
     sale.send_all().await;
     until("the refund", async || ann.money("returned").await == 5_000).await;
@@ -84,10 +77,7 @@ async fn a_failed_refund_that_adyen_may_repeat_is_no_debt() {
     sale.account().repeat_refund(&refund).unwrap();
     sale.restore().await;
     assert!(!is_suspended(&ann));
-    assert_eq!(
-        [ann.money("returned").await, ann.money("owed").await],
-        [5_000, 0]
-    );
+    assert_eq!([ann.money("returned").await, ann.money("owed").await], [5_000, 0]);
 }
 
 #[tokio::test]
@@ -161,18 +151,12 @@ async fn of_two_equal_lost_refunds_only_the_failed_one_is_taken_back() {
     for _ in 0..2 {
         sale.restore().await;
         assert!(is_suspended(&ann));
-        assert_eq!(
-            [ann.money("returned").await, ann.money("owed").await],
-            [4_000, 0]
-        );
+        assert_eq!([ann.money("returned").await, ann.money("owed").await], [4_000, 0]);
     }
     sale.server.backend.advance(11 * 86_400_000);
     ::sale::payment_notices::end_expired_suspensions(&sale.server.context).await;
     assert!(!is_suspended(&ann));
-    assert_eq!(
-        [ann.money("returned").await, ann.money("owed").await],
-        [2_000, 0]
-    );
+    assert_eq!([ann.money("returned").await, ann.money("owed").await], [2_000, 0]);
 }
 
 #[tokio::test]
@@ -289,8 +273,7 @@ async fn a_lost_payment_is_returned_once_while_the_reports_lack_its_return() {
 
     let pause = reconcile(context, &mut ReportWait::default()).await;
     assert!(pause.expect("the report can be read").is_some());
-    sale.send(&[sale.await_event("CANCEL_OR_REFUND", &lost).await])
-        .await;
+    sale.send(&[sale.await_event("CANCEL_OR_REFUND", &lost).await]).await;
     assert_eq!((sale.books(&lost).1, due()), (0, 0));
 
     // The node has restarted.
@@ -340,17 +323,9 @@ async fn the_page_gets_the_buyers_address_and_the_ledger_does_not() {
     let sale = Sale::start().await;
     let buyer = sale.server.sign_in("ann@example.org").await;
     let want = serde_json::json!({"event_id": sale.event, "seat_ids": ["B-left-1-1"]});
-    let order = sale
-        .server
-        .post("/api/v1/seats/reserve", &buyer, want)
-        .await;
-    let path = format!(
-        "/api/v1/orders/{}/pay",
-        order.expect(201)["order_id"].as_str().unwrap()
-    );
-    let paying = sale
-        .server
-        .post(&path, &buyer, serde_json::json!({"account": "eu"}));
+    let order = sale.server.post("/api/v1/seats/reserve", &buyer, want).await;
+    let path = format!("/api/v1/orders/{}/pay", order.expect(201)["order_id"].as_str().unwrap());
+    let paying = sale.server.post(&path, &buyer, serde_json::json!({"account": "eu"}));
     paying.await.expect(202);
     until("a page", async || !sale.account().sessions().is_empty()).await;
     let request = sale.account().sessions()[0].request.clone();

@@ -10,9 +10,7 @@ impl Sale {
     async fn change_sale(&self, action: &str) -> Value {
         let operator = self.server.token("otto", "operator").await;
         let path = format!("/api/v1/events/{}/sale", self.event);
-        let answer = self
-            .server
-            .patch(&path, &operator, json!({"action": action}));
+        let answer = self.server.patch(&path, &operator, json!({"action": action}));
         answer.await.expect(200)
     }
 

@@ -50,14 +50,7 @@ async fn refunds_wait_for_the_upgrade_and_those_of_the_previous_release_count_on
     sale.empty_inbox().await;
     assert_eq!(ann.refunds().await, [4_000, 0, 0]);
     let code = "REFUNDED_REVERSED";
-    sale.send(&[
-        Event {
-            code,
-            ..old.clone()
-        },
-        old,
-    ])
-    .await;
+    sale.send(&[Event { code, ..old.clone() }, old]).await;
     assert_eq!(ann.refunds().await, [2_000, 0, 0]);
 }
 

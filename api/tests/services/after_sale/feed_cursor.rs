@@ -12,21 +12,8 @@ fn a_cursor_has_one_spelling() {
     cursor.pass(ShardId(4), 6);
     assert_eq!(cursor.to_string(), format!("{text}_1_7"));
     let mark = "0000000a000000ff";
-    for numbers in [
-        "",
-        "_",
-        "_0",
-        "_+1",
-        "_01",
-        "_1_",
-        "_1_x",
-        "_99999999999999999999",
-    ] {
-        assert_eq!(
-            Cursor::parse(&format!("{mark}{numbers}")),
-            None,
-            "{numbers}"
-        );
+    for numbers in ["", "_", "_0", "_+1", "_01", "_1_", "_1_x", "_99999999999999999999"] {
+        assert_eq!(Cursor::parse(&format!("{mark}{numbers}")), None, "{numbers}");
     }
     assert_eq!(Cursor::parse("a000000ff_1"), None);
 }

@@ -9,12 +9,7 @@ fn a_changed_pass_has_a_later_date_even_within_a_second_or_after_a_change_at_ano
     let node = PassVersions::default();
     let date = |second: u64| http_time(Timestamp(second * 1_000));
     let fetch = |content, since, now_s: u64| {
-        node.date_to_send(
-            TicketId(1),
-            content,
-            Some(&date(since)),
-            Timestamp(now_s * 1_000),
-        )
+        node.date_to_send(TicketId(1), content, Some(&date(since)), Timestamp(now_s * 1_000))
     };
     assert_eq!(fetch(7, 0, 10), Some(date(10)));
     assert_eq!(fetch(8, 10, 10), Some(date(11)));

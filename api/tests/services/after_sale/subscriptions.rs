@@ -24,10 +24,7 @@ fn pauses_grow_to_an_hour_and_respect_the_receiver() {
         (429, None, 1_000),
     ] {
         let retry_after = header.map(str::to_owned);
-        let answer = WebhookAnswer {
-            status,
-            retry_after,
-        };
+        let answer = WebhookAnswer { status, retry_after };
         assert_eq!(pause_ms(1, Some(&answer), now, 0), expected, "{header:?}");
     }
 }
@@ -35,11 +32,7 @@ fn pauses_grow_to_an_hour_and_respect_the_receiver() {
 #[test]
 fn a_filter_can_name_all_types_and_the_default_types_exist() {
     assert!(FACT_TYPES.len() <= TYPES_MAX);
-    assert!(
-        FACT_TYPES
-            .iter()
-            .all(|known| known.name.len() <= NAME_BYTES_MAX)
-    );
+    assert!(FACT_TYPES.iter().all(|known| known.name.len() <= NAME_BYTES_MAX));
     for name in DEFAULT_TYPES {
         assert!(FactType::named(name).is_some(), "{name}");
     }

@@ -48,11 +48,7 @@ fn nothing_is_said_from_too_little() {
         "three minutes"
     );
     assert!(ahead(&[&[0; 55][..], &[500, 500, 500, 500, 20]].concat()).is_some());
-    assert_eq!(
-        ahead(&[&[0; 50][..], &[2; 10]].concat()),
-        None,
-        "a few tickets"
-    );
+    assert_eq!(ahead(&[&[0; 50][..], &[2; 10]].concat()), None, "a few tickets");
     assert_eq!(ahead(&[1; 60]), None, "the day after tomorrow");
     // The last ten minutes of a slow sale say little, and the hour says enough.
     assert!(minutes_ahead(sold_out(100, &[1; 60], NOW)).is_some());

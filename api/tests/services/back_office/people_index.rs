@@ -23,8 +23,7 @@ impl Source for Numbers {
             answers: vec![Bytes::from(format!("Mei {number}"))],
             mail_to: Vec::new(),
         };
-        part.map(|number| (BuyerId(number * 2), stored(number)))
-            .collect()
+        part.map(|number| (BuyerId(number * 2), stored(number))).collect()
     }
 
     fn open(&self, stored: &Stored) -> Vec<String> {
@@ -44,9 +43,5 @@ fn everybody_is_read_once_however_many_there_are() {
     assert_eq!([find("mei"), find("mei 4320"), find("mai")], [4_321, 1, 0]);
     index.mark_outdated();
     assert_eq!(find("MEI 1000"), 1);
-    assert_eq!(
-        source.opened.get(),
-        4_321,
-        "who has not changed stays known"
-    );
+    assert_eq!(source.opened.get(), 4_321, "who has not changed stays known");
 }

@@ -36,9 +36,7 @@ fn with_profile(mut encoder: impl ImageEncoder, profile: &[u8], pixel: &[u8]) {
     encoder
         .set_icc_profile(profile.to_vec())
         .expect("the format has profiles");
-    encoder
-        .write_image(&pixel.repeat(64), 8, 8, kind)
-        .expect("written");
+    encoder.write_image(&pixel.repeat(64), 8, 8, kind).expect("written");
 }
 
 fn png_with_profile(profile: &[u8], pixel: &[u8]) -> Vec<u8> {
@@ -79,36 +77,23 @@ fn copy(file: &[u8]) -> Vec<u8> {
 #[test]
 fn a_copy_has_the_colour_that_the_file_states() {
     let adobe = ColorProfile::new_adobe_rgb().encode().expect("a profile");
-    let grey = ColorProfile::new_gray_with_gamma(1.8)
-        .encode()
-        .expect("a profile");
+    let grey = ColorProfile::new_gray_with_gamma(1.8).encode().expect("a profile");
     let (mut jpeg, mut webp) = (Vec::new(), Vec::new());
     with_profile(JpegEncoder::new_with_quality(&mut jpeg, 100), &adobe, &RED);
     with_profile(WebPEncoder::new_lossless(&mut webp), &adobe, &RED);
-    let p3 = [
-        31_270u32, 32_900, 68_000, 32_000, 26_500, 69_000, 15_000, 6_000,
-    ]
-    .map(u32::to_be_bytes);
+    let p3 = [31_270u32, 32_900, 68_000, 32_000, 26_500, 69_000, 15_000, 6_000].map(u32::to_be_bytes);
     for (name, file, expected) in [
         ("JPEG", jpeg, ADOBE_RED),
         ("WebP", webp, ADOBE_RED),
         ("PNG", png_with_profile(&adobe, &RED), ADOBE_RED),
-        (
-            "transparent",
-            png_with_profile(&adobe, &[210, 60, 50, 200]),
-            ADOBE_RED,
-        ),
+        ("transparent", png_with_profile(&adobe, &[210, 60, 50, 200]), ADOBE_RED),
         ("grey", png_with_profile(&grey, &[128]), [146; 3]),
         (
             "cICP",
             png_with_chunks(&[(cICP, &[12, 13, 0, 1]), LINEAR], &RED),
             P3_RED,
         ),
-        (
-            "cHRM",
-            png_with_chunks(&[(cHRM, p3.as_flattened())], &RED),
-            P3_RED,
-        ),
+        ("cHRM", png_with_chunks(&[(cHRM, p3.as_flattened())], &RED), P3_RED),
         ("sRGB", png_with_chunks(&[(sRGB, &[0]), LINEAR], &RED), RED),
         (
             "16 bits",

@@ -58,11 +58,7 @@ fn small_pictures_stay_as_they_are_and_broken_ones_are_refused() {
     assert_eq!(prepare_picture(small.clone()), Ok(small.clone()));
     let mut without_width = small.to_vec();
     without_width[16..20].fill(0);
-    for broken in [
-        small.slice(..24),
-        small.slice(..small.len() / 2),
-        without_width.into(),
-    ] {
+    for broken in [small.slice(..24), small.slice(..small.len() / 2), without_width.into()] {
         assert!(prepare_picture(broken).is_err_and(|why| why.contains("damaged")));
     }
 }
@@ -83,9 +79,7 @@ fn random(state: &mut u32) -> [u8; 3] {
 
 fn png(image: &DynamicImage) -> Vec<u8> {
     let mut file = Cursor::new(Vec::new());
-    image
-        .write_to(&mut file, ImageFormat::Png)
-        .expect("written");
+    image.write_to(&mut file, ImageFormat::Png).expect("written");
     file.into_inner()
 }
 
@@ -106,12 +100,8 @@ fn a_copy_and_an_upload_are_upright_and_have_no_exif() {
     let exif = b"MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0\x06\0\0\0\0\0\0";
     let mut file = Vec::new();
     let mut encoder = JpegEncoder::new(&mut file);
-    encoder
-        .set_exif_metadata(exif.to_vec())
-        .expect("JPEG has Exif");
-    DynamicImage::from(image)
-        .write_with_encoder(encoder)
-        .expect("written");
+    encoder.set_exif_metadata(exif.to_vec()).expect("JPEG has Exif");
+    DynamicImage::from(image).write_with_encoder(encoder).expect("written");
     let small = copy(&file, PictureSize::Small).1.into_rgb8();
     assert_eq!(small.dimensions(), (32, 640));
     assert!(small[(16, 10)][0] > 240 && small[(16, 630)][0] < 15);
@@ -124,10 +114,7 @@ fn a_copy_and_an_upload_are_upright_and_have_no_exif() {
 
     // An earlier release has stored the file, with more Exif data than the orientation.
     let mut located = file.clone();
-    let header = file
-        .windows(6)
-        .position(|it| it == b"Exif\0\0")
-        .expect("a segment");
+    let header = file.windows(6).position(|it| it == b"Exif\0\0").expect("a segment");
     located[header - 1] += 3;
     located.splice(header + 6 + exif.len()..header + 6 + exif.len(), *b"53N");
     assert_eq!(without_metadata(located.into()), file);
@@ -140,35 +127,22 @@ fn a_copy_and_an_upload_are_upright_and_have_no_exif() {
 #[test]
 fn a_small_picture_loses_its_location_wherever_it_is_and_nothing_else() {
     const PLACE: &[u8; 12] = b"53,32.7411N ";
-    let [jpeg, png, webp] =
-        [ImageFormat::Jpeg, ImageFormat::Png, ImageFormat::WebP].map(|it| photo(40, 30, it));
-    let insert = |file: &Bytes, at: usize, part: &[&[u8]]| {
-        [&file[..at], &part.concat()[..], &file[at..]].concat()
-    };
+    let [jpeg, png, webp] = [ImageFormat::Jpeg, ImageFormat::Png, ImageFormat::WebP].map(|it| photo(40, 30, it));
+    let insert = |file: &Bytes, at: usize, part: &[&[u8]]| [&file[..at], &part.concat()[..], &file[at..]].concat();
     let mut with_chunk = insert(&webp, webp.len(), &[b"XMP \x0c\0\0\0", PLACE]);
     let size = with_chunk.len() as u32 - 8;
     with_chunk[4..8].copy_from_slice(&size.to_le_bytes());
     for (original, located) in [
         (&jpeg, insert(&jpeg, 2, &[b"\xff\xe1\0\x0e", PLACE])),
-        (
-            &jpeg,
-            insert(&jpeg, jpeg.len() - 2, &[b"\xff\xfe\0\x0e", PLACE]),
-        ),
+        (&jpeg, insert(&jpeg, jpeg.len() - 2, &[b"\xff\xfe\0\x0e", PLACE])),
         (&jpeg, insert(&jpeg, jpeg.len(), &[PLACE])),
         (
             &png,
-            insert(
-                &png,
-                png.len() - 12,
-                &[b"\0\0\0\x0ceXIf", PLACE, b"\xfd\x8b\x20\xb1"],
-            ),
+            insert(&png, png.len() - 12, &[b"\0\0\0\x0ceXIf", PLACE, b"\xfd\x8b\x20\xb1"]),
         ),
         (&webp, with_chunk),
     ] {
-        assert_eq!(
-            prepare_picture(located.clone().into()).as_ref(),
-            Ok(original)
-        );
+        assert_eq!(prepare_picture(located.clone().into()).as_ref(), Ok(original));
         for length in 0..located.len().min(100) {
             let truncated = Bytes::copy_from_slice(&located[..length]);
             assert!(without_metadata(truncated).len() <= length);
@@ -190,16 +164,9 @@ fn a_copy_keeps_transparency_and_the_colour_of_its_edges() {
     let mut state = 1;
     let cut_out = RgbaImage::from_fn(240, 120, |x, _| {
         let [red, green, blue] = random(&mut state);
-        Rgba([
-            red,
-            green,
-            blue,
-            if (60..120).contains(&x) { 0 } else { 255 },
-        ])
+        Rgba([red, green, blue, if (60..120).contains(&x) { 0 } else { 255 }])
     });
-    let logo = copy(&png(&cut_out.into()), PictureSize::Logo)
-        .1
-        .into_rgba8();
+    let logo = copy(&png(&cut_out.into()), PictureSize::Logo).1.into_rgba8();
     let hole = logo.width() * 3 / 8;
     assert_eq!([hole, 0].map(|x| logo[(x, 5)][3] / 200), [0, 1]);
     assert_eq!(logo[(hole, 5)][3], 0);
@@ -217,9 +184,7 @@ fn a_logo_loses_transparent_and_white_margins_and_nothing_else() {
         ("empty", clear, clear, (100, 100)),
     ] {
         let is_ink = |x: u32, y: u32| (10..80).contains(&x) && (40..56).contains(&y);
-        let logo = RgbaImage::from_fn(100, 100, |x, y| {
-            Rgba(if is_ink(x, y) { ink } else { ground })
-        });
+        let logo = RgbaImage::from_fn(100, 100, |x, y| Rgba(if is_ink(x, y) { ink } else { ground }));
         let file = png(&logo.into());
         let paper = for_paper(&file, Paper::Receipt).expect("a picture");
         let wallet = for_wallet(&file).expect("a picture");

@@ -29,11 +29,7 @@ fn places(placed: &Option<Placed>) -> Vec<(u16, u16)> {
 
 #[test]
 fn people_stay_together_and_near_and_pay_for_no_worse_place() {
-    let free = [
-        chairs(1, 1..10),
-        chairs(2, [3, 4, 7, 8, 9]),
-        chairs(7, 0..10),
-    ];
+    let free = [chairs(1, 1..10), chairs(2, [3, 4, 7, 8, 9]), chairs(7, 0..10)];
     let orders = [chairs(3, [3, 4]), chairs(3, [5, 6, 7])];
     let placed = Room::new(free.concat()).place(&orders);
     assert_eq!(places(&placed[0]), [(2, 3), (2, 4)]);

@@ -10,10 +10,7 @@ fn parse(picture: &str) -> (Cells, Vec<usize>) {
         per_row: picture.find(' ').unwrap_or(picture.len()),
         best_row: 0,
     };
-    (
-        cells,
-        letters.match_indices('G').map(|(at, _)| at).collect(),
-    )
+    (cells, letters.match_indices('G').map(|(at, _)| at).collect())
 }
 
 #[test]
@@ -36,11 +33,7 @@ fn a_group_sits_in_few_equal_rows_that_touch() {
 
 #[test]
 fn a_further_member_sits_beside_the_group_or_behind_it() {
-    for (picture, cell) in [
-        (".GG ...", Some(0)),
-        ("xGG ...", Some(5)),
-        ("xGG .xx", None),
-    ] {
+    for (picture, cell) in [(".GG ...", Some(0)), ("xGG ...", Some(5)), ("xGG .xx", None)] {
         let (cells, group) = parse(picture);
         assert_eq!(cells.adjacent(&group), cell, "{picture}");
     }

@@ -33,8 +33,5 @@ fn days_and_minutes_are_those_of_the_venue() {
         .collect();
     let expected = [("2027-03-27", 2), ("2027-03-28", 4), ("2027-03-29", 6)];
     assert_eq!(days, expected.map(|(date, sold)| (date.to_owned(), sold)));
-    assert_eq!(
-        sold.by_minute[MINUTES - 11..],
-        [2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 4]
-    );
+    assert_eq!(sold.by_minute[MINUTES - 11..], [2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 4]);
 }

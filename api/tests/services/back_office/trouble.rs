@@ -83,12 +83,7 @@ impl Sale {
                 now: at(second),
                 history: (0..=second).map(at).zip(history.iter().copied()).collect(),
                 is_paused: self.paused.contains(&second),
-                paused_at: self
-                    .paused
-                    .clone()
-                    .next()
-                    .filter(|it| *it <= second)
-                    .map(at),
+                paused_at: self.paused.clone().next().filter(|it| *it <= second).map(at),
                 expects_purchases: true,
                 code_wait_s: 4,
                 refused: 0,
@@ -146,18 +141,14 @@ fn each_trouble_is_named_within_four_minutes_and_clears_after_its_end() {
             };
             assert_eq!(named, cause);
             assert!((began..=began + 240).contains(&raised), "{verdicts:?}");
-            assert!(
-                (began + 400..began + 580).contains(&cleared),
-                "{verdicts:?}"
-            );
+            assert!((began + 400..began + 580).contains(&cleared), "{verdicts:?}");
         }
     }
 }
 
 #[test]
 fn the_first_cause_that_fits_is_named() {
-    let all: fn(&mut ObservedSale) =
-        |it| (it.has_node_failed, it.code_wait_s, it.refused) = (true, 61, 5_000);
+    let all: fn(&mut ObservedSale) = |it| (it.has_node_failed, it.code_wait_s, it.refused) = (true, 61, 5_000);
     let codes: fn(&mut ObservedSale) = |it| (it.code_wait_s, it.refused) = (61, 5_000);
     #[rustfmt::skip]
     let cases = [

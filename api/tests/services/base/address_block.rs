@@ -34,11 +34,7 @@ fn a_block_contains_the_addresses_with_its_prefix() {
         "::ffff:10.0.0.0/104",
         "1.2.3.4/",
     ] {
-        assert_eq!(
-            invalid.parse::<AddressBlock>(),
-            Err(InvalidBlock),
-            "{invalid}"
-        );
+        assert_eq!(invalid.parse::<AddressBlock>(), Err(InvalidBlock), "{invalid}");
     }
 }
 

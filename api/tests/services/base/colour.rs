@@ -4,24 +4,11 @@ use base::houses::colour::Colour;
 
 #[test]
 fn colours_are_read_as_people_copy_them() {
-    for (given, read) in [
-        ("#1b5e7a", "#1b5e7a"),
-        (" 1B5E7A ", "#1b5e7a"),
-        ("#1be", "#11bbee"),
-    ] {
+    for (given, read) in [("#1b5e7a", "#1b5e7a"), (" 1B5E7A ", "#1b5e7a"), ("#1be", "#11bbee")] {
         let colour = Colour::parse(given).map(|colour| colour.to_string());
         assert_eq!(colour.as_deref(), Some(read), "{given}");
     }
-    for wrong in [
-        "",
-        "#",
-        "blue",
-        "#1b5e7",
-        "#1b5e7g",
-        "##1b5e7",
-        "#1b5e7a00",
-        "é1b5e7",
-    ] {
+    for wrong in ["", "#", "blue", "#1b5e7", "#1b5e7g", "##1b5e7", "#1b5e7a00", "é1b5e7"] {
         assert_eq!(Colour::parse(wrong), None, "{wrong}");
     }
 }

@@ -18,10 +18,7 @@ fn only_pinned_and_recently_used_documents_stay_in_memory() {
         insert(id);
         assert!(is_kept(1), "it is used all the time");
     }
-    assert_eq!(
-        [0, 2, 6, 7, 9].map(is_kept),
-        [true, false, false, true, true]
-    );
+    assert_eq!([0, 2, 6, 7, 9].map(is_kept), [true, false, false, true, true]);
     drop(second);
     assert!(!is_kept(0));
 }

@@ -12,9 +12,6 @@ fn a_refusal_has_googles_reason() {
         ),
         ("<html>", "no reason was given"),
     ] {
-        assert_eq!(
-            refusal(400, body.as_bytes()),
-            format!("status 400: {reason:?}")
-        );
+        assert_eq!(refusal(400, body.as_bytes()), format!("status 400: {reason:?}"));
     }
 }

@@ -40,10 +40,7 @@ fn token_with(header: &str, claims: &Value, sign: impl FnOnce(&[u8]) -> Vec<u8>)
         URL_SAFE_NO_PAD.encode(header),
         URL_SAFE_NO_PAD.encode(claims.to_string())
     );
-    format!(
-        "{message}.{}",
-        URL_SAFE_NO_PAD.encode(sign(message.as_bytes()))
-    )
+    format!("{message}.{}", URL_SAFE_NO_PAD.encode(sign(message.as_bytes())))
 }
 
 #[test]
@@ -67,11 +64,9 @@ fn a_valid_token_identifies_its_person_with_either_algorithm() {
         .expect("valid");
     assert_eq!(hs.person, person_id("hs", "ann"));
     let signer = SigningKey::from_bytes(&[9; 32]);
-    let ed = token_with(
-        r#"{"alg":"EdDSA"}"#,
-        &claims(|c| c["iss"] = json!("ed")),
-        |message| signer.sign(message).to_bytes().to_vec(),
-    );
+    let ed = token_with(r#"{"alg":"EdDSA"}"#, &claims(|c| c["iss"] = json!("ed")), |message| {
+        signer.sign(message).to_bytes().to_vec()
+    });
     assert_eq!(
         identities().verify(&ed, NOW).expect("valid").person,
         person_id("ed", "ann")
@@ -83,11 +78,7 @@ fn a_public_key_is_not_accepted_as_a_shared_secret_nor_alg_none() {
     let public = SigningKey::from_bytes(&[9; 32]).verifying_key().to_bytes();
     let confused = sign_jwt(&public, &claims(|c| c["iss"] = json!("ed")));
     assert!(identities().verify(&confused, NOW).is_err());
-    for header in [
-        r#"{"alg":"none"}"#,
-        r#"{"alg":"HS512"}"#,
-        r#"{"alg":"hs256"}"#,
-    ] {
+    for header in [r#"{"alg":"none"}"#, r#"{"alg":"HS512"}"#, r#"{"alg":"hs256"}"#] {
         let token = token_with(header, &claims(|_| ()), |_| Vec::new());
         assert!(identities().verify(&token, NOW).is_err(), "{header}");
     }
@@ -120,10 +111,7 @@ fn a_token_with_one_flipped_bit_is_invalid() {
             let mut bytes = token.clone().into_bytes();
             bytes[at] ^= 1 << bit;
             if let Ok(text) = String::from_utf8(bytes) {
-                assert!(
-                    identities().verify(&text, NOW).is_err(),
-                    "byte {at} bit {bit}"
-                );
+                assert!(identities().verify(&text, NOW).is_err(), "byte {at} bit {bit}");
             }
         }
     }

@@ -11,9 +11,7 @@ fn a_statement_is_an_address_or_a_text() {
         (" ask@a.example ", at("mailto:ask@a.example")),
         (
             "Old Theatre\n\nHarbour Street 4",
-            Ok(Statement::Text(
-                "Old Theatre\n\nHarbour Street 4".to_owned(),
-            )),
+            Ok(Statement::Text("Old Theatre\n\nHarbour Street 4".to_owned())),
         ),
     ] {
         assert_eq!(Statement::parse(given), expected, "{given}");

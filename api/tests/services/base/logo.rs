@@ -14,9 +14,7 @@ const BLACK: [u8; 4] = [0, 0, 0, 255];
 fn png([width, height]: [u32; 2], pixel: impl Fn(u32, u32) -> [u8; 4]) -> Vec<u8> {
     let mut file = Cursor::new(Vec::new());
     let image = RgbaImage::from_fn(width, height, |x, y| Rgba(pixel(x, y)));
-    image
-        .write_to(&mut file, ImageFormat::Png)
-        .expect("written");
+    image.write_to(&mut file, ImageFormat::Png).expect("written");
     file.into_inner()
 }
 
@@ -54,8 +52,7 @@ fn a_logo_gets_a_backing_only_where_its_outline_is_hard_to_see() {
 
 #[test]
 fn a_wide_logo_keeps_its_shape_and_its_holes() {
-    let logo =
-        for_paper(&png([2_000, 200], |_, _| [200, 0, 0, 0]), Paper::Ticket).expect("a picture");
+    let logo = for_paper(&png([2_000, 200], |_, _| [200, 0, 0, 0]), Paper::Ticket).expect("a picture");
     assert_eq!((logo.width, logo.height), (480, 48));
     assert_eq!(logo.rgba.len(), 480 * 48 * 4);
     assert_eq!(logo.rgba[3], 0, "it is transparent");

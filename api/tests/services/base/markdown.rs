@@ -16,10 +16,7 @@ fn markup_becomes_html_and_plain_text() {
         <li><a href=\"mailto:box@example.org\" rel=\"nofollow\">box@example.org</a></li></ul><h2>End</h2>"
     );
     let rest = "\n\nTimes\n\n- one\n- box@example.org\n\nEnd";
-    assert_eq!(
-        text.words,
-        format!("Cast\n\nAnna and Ben\nat the hall{rest}")
-    );
+    assert_eq!(text.words, format!("Cast\n\nAnna and Ben\nat the hall{rest}"));
     assert_eq!(
         text.plain,
         format!("Cast\n\nAnna and Ben\nat the hall (https://example.org/?a=1&b=2){rest}")
@@ -37,11 +34,7 @@ fn plain_texts_keep_their_meaning() {
     ] {
         assert_eq!(render(source, 2).plain, source);
     }
-    assert!(
-        render("3. Oktober\n10. Oktober", 2)
-            .html
-            .contains("<li value=\"10\">")
-    );
+    assert!(render("3. Oktober\n10. Oktober", 2).html.contains("<li value=\"10\">"));
 }
 
 #[test]
@@ -74,14 +67,8 @@ fn an_address_without_a_known_scheme_is_linked_or_stays_visible() {
     );
     assert_eq!(text.plain, "Travel (www.example.org/travel)");
     for (source, shown) in [
-        (
-            "[Travel](example.org/travel)",
-            "Travel (example.org/travel)",
-        ),
-        (
-            "[Travel](htps://example.org)",
-            "Travel (htps://example.org)",
-        ),
+        ("[Travel](example.org/travel)", "Travel (example.org/travel)"),
+        ("[Travel](htps://example.org)", "Travel (htps://example.org)"),
         ("[Ask](box@example.org)", "Ask (box@example.org)"),
         ("![](plan.png)", "plan.png"),
         ("<ftp://example.org>", "ftp://example.org"),
@@ -98,10 +85,6 @@ fn nesting_and_expansion_are_bounded() {
     let nested = render(&format!("{}deep", "> ".repeat(5_000)), 2);
     assert_eq!(nested.html.matches("<blockquote>").count(), DEPTH_MAX);
     assert_eq!(nested.words, "deep");
-    let repeated = format!(
-        "{}\n\n[a]: https://{}",
-        "[a] ".repeat(1_000),
-        "x".repeat(5_000)
-    );
+    let repeated = format!("{}\n\n[a]: https://{}", "[a] ".repeat(1_000), "x".repeat(5_000));
     assert!(render(&repeated, 2).html.len() < 4 * repeated.len());
 }

@@ -19,8 +19,5 @@ fn every_status_of_a_route_is_counted_also_beyond_those_that_it_remembers() {
         let line = format!("usher_api_requests_total{{route=\"reserve\",status=\"{status}\"}} 2\n");
         assert!(text.contains(&line), "{text}");
     }
-    assert!(
-        text.contains("duration_seconds_count{kind=\"reserve\"} 20\n"),
-        "{text}"
-    );
+    assert!(text.contains("duration_seconds_count{kind=\"reserve\"} 20\n"), "{text}");
 }

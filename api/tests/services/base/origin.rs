@@ -9,14 +9,8 @@ fn a_setting_is_the_origin_that_browsers_send_however_its_port_and_address_are_w
         ("https://tickets.example:443", "https://tickets.example"),
         ("http://tickets.example:80", "http://tickets.example"),
         ("http://tickets.example:443", "http://tickets.example:443"),
-        (
-            "https://tickets.example:08443",
-            "https://tickets.example:8443",
-        ),
-        (
-            "https://xn--bhne-0ra.example",
-            "https://xn--bhne-0ra.example",
-        ),
+        ("https://tickets.example:08443", "https://tickets.example:8443"),
+        ("https://xn--bhne-0ra.example", "https://xn--bhne-0ra.example"),
         ("http://192.0.2.1:8080", "http://192.0.2.1:8080"),
         ("https://[2001:0db8:0:0:0:0:0:1]", "https://[2001:db8::1]"),
     ] {

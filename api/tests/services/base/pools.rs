@@ -66,16 +66,10 @@ fn a_caller_leaves_places_to_their_house_and_a_house_to_others() {
         line.extend(placed);
         line.len() - before
     };
-    assert_eq!(
-        [tenant(1, 1), tenant(1, 2), tenant(2, 3)].map(&mut fill),
-        [98, 12, 13]
-    );
+    assert_eq!([tenant(1, 1), tenant(1, 2), tenant(2, 3)].map(&mut fill), [98, 12, 13]);
     drop(line);
     let none_waits = "usher_api_pool_waiting{kind=\"test\"} 0\n";
-    assert!(
-        metrics.render().contains(none_waits),
-        "dropped requests leave"
-    );
+    assert!(metrics.render().contains(none_waits), "dropped requests leave");
 }
 
 #[test]

@@ -60,14 +60,8 @@ fn a_shared_network_does_not_lock_out_those_who_have_signed_in() {
     let rates = rates();
     let bot = network("192.0.2.7");
     assert_eq!(allowed(&rates, bot, LoadClass::Browse, 0), 1_000);
-    assert_eq!(
-        allowed(&rates, network("192.0.2.99"), LoadClass::Browse, 0),
-        0
-    );
-    assert_eq!(
-        allowed(&rates, network("192.0.3.1"), LoadClass::Browse, 0),
-        1_000
-    );
+    assert_eq!(allowed(&rates, network("192.0.2.99"), LoadClass::Browse, 0), 0);
+    assert_eq!(allowed(&rates, network("192.0.3.1"), LoadClass::Browse, 0), 1_000);
     for person in 0..100 {
         let person = Sender::Person(person);
         assert_eq!(allowed(&rates, person, LoadClass::Browse, 0), 200);

@@ -22,8 +22,7 @@ fn a_value_is_computed_again_after_its_lifetime_and_after_an_error() {
 #[test]
 fn a_slow_computation_delays_only_its_own_key() {
     let cache = ShortCache::new(100, 8);
-    let get =
-        |key, compute: &dyn Fn() -> i32| cache.get(key, Timestamp(0), || Ok::<_, ()>(compute()));
+    let get = |key, compute: &dyn Fn() -> i32| cache.get(key, Timestamp(0), || Ok::<_, ()>(compute()));
     let slow = || get("b", &|| 2).expect("it is not locked") + 1;
     assert_eq!(get("a", &slow), Ok(3));
 }

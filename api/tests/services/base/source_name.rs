@@ -26,10 +26,7 @@ fn any_text_becomes_a_short_plain_name_that_stays_as_it_is() {
         assert_eq!(SourceName::parse(&expected), Some(name));
     }
     assert_eq!(SourceName::parse(" / "), None);
-    assert_eq!(
-        SourceName::of_link("Poster A1"),
-        SourceName::parse("poster-a1")
-    );
+    assert_eq!(SourceName::of_link("Poster A1"), SourceName::parse("poster-a1"));
     for text in ["", "Other", "a/b/c/d", "news/ann@example.org", &long] {
         assert_eq!(SourceName::of_link(text), None, "{text}");
     }
@@ -39,14 +36,8 @@ fn any_text_becomes_a_short_plain_name_that_stays_as_it_is() {
 fn campaigns_with_long_numbers_or_names_stay_apart() {
     let mut names = BTreeSet::new();
     for (campaign, start) in [
-        (
-            "4f1c9a20d7-EMAIL_CAMPAIGN_2027_01_05",
-            "email-campaign-2027-01-05-",
-        ),
-        (
-            "b83e02c6a1-EMAIL_CAMPAIGN_2027_01_05",
-            "email-campaign-2027-01-05-",
-        ),
+        ("4f1c9a20d7-EMAIL_CAMPAIGN_2027_01_05", "email-campaign-2027-01-05-"),
+        ("b83e02c6a1-EMAIL_CAMPAIGN_2027_01_05", "email-campaign-2027-01-05-"),
         ("spring 20270105 1030", "spring-20270105-"),
         ("120210000000000001", ""),
         ("120210000000000002", ""),

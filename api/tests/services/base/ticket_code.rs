@@ -77,10 +77,7 @@ fn only_retail_barcodes_have_other_lengths() {
 fn codes_of_other_systems_are_read_as_people_type_them() {
     // The tests of the gate's page have the same example.
     for text in ["TK-0047 1a", "tk00471A\n"] {
-        assert_eq!(
-            catalogue::text::hex(&ShortCode::read(text).0),
-            "430185467fed247e7f1e"
-        );
+        assert_eq!(catalogue::text::hex(&ShortCode::read(text).0), "430185467fed247e7f1e");
     }
 }
 

@@ -22,10 +22,7 @@ fn a_token_is_valid_only_unchanged_and_with_its_own_key() {
     };
     let token = keys(1).sign(&facts);
     assert_eq!(token, keys(1).sign(&facts));
-    assert_eq!(
-        verify(&token, keys(1).published()).expect("valid").s,
-        "A-1-2"
-    );
+    assert_eq!(verify(&token, keys(1).published()).expect("valid").s, "A-1-2");
     assert_eq!(verify(&token, keys(2).published()), None);
     for at in 0..token.len() {
         let mut bytes = token.clone().into_bytes();

@@ -18,11 +18,7 @@ fn books_end_with_a_year() {
 #[test]
 fn an_id_keeps_its_spaces_except_in_the_xml() {
     for (typed, printed, structured) in [
-        (
-            "CHE-123.456.788 MWST",
-            "CHE-123.456.788 MWST",
-            "CHE-123.456.788MWST",
-        ),
+        ("CHE-123.456.788 MWST", "CHE-123.456.788 MWST", "CHE-123.456.788MWST"),
         (
             " CHE-123.456.788\u{a0} MwSt\n",
             "CHE-123.456.788 MwSt",

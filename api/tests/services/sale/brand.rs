@@ -12,13 +12,9 @@ use sale::email::paragraphs;
 
 #[test]
 fn only_addresses_become_links_and_text_stays_text() {
-    let link =
-        |address: &str| format!("<a href=\"{address}\" style=\"color:#14171c\">{address}</a>");
+    let link = |address: &str| format!("<a href=\"{address}\" style=\"color:#14171c\">{address}</a>");
     for (text, html) in [
-        (
-            "a <b>bold</b>\nline",
-            "a &lt;b&gt;bold&lt;/b&gt;<br>line".to_owned(),
-        ),
+        ("a <b>bold</b>\nline", "a &lt;b&gt;bold&lt;/b&gt;<br>line".to_owned()),
         (
             "See (https://a.example/x?a=1&b=2).",
             format!("See ({}).", link("https://a.example/x?a=1&amp;b=2")),
@@ -49,10 +45,7 @@ fn the_operators_legal_pages_stand_in_for_those_that_the_house_lacks() {
             Statement::At("https://shop.example/imprint".to_owned()),
         ),
         (LegalPage::Terms, Statement::Text("Our terms".to_owned())),
-        (
-            LegalPage::Contact,
-            Statement::At("mailto:ask@shop.example".to_owned()),
-        ),
+        (LegalPage::Contact, Statement::At("mailto:ask@shop.example".to_owned())),
     ]);
     let profile = Arc::new(House {
         imprint: "Old Theatre\n\nHarbour Street 4".to_owned(),
@@ -70,10 +63,7 @@ fn the_operators_legal_pages_stand_in_for_those_that_the_house_lacks() {
         "Terms https://shop.example/terms?organizer=ab",
         "Contact mailto:ask@shop.example",
     ];
-    assert_eq!(
-        links(Site::Shared("ab".to_owned()), "https://shop.example"),
-        shared
-    );
+    assert_eq!(links(Site::Shared("ab".to_owned()), "https://shop.example"), shared);
     let domain = Domain::new(HouseId(1), "https://theatre.example").expect("a domain");
     let own = ["Legal notice /imprint", shared[1], "Terms /terms"];
     assert_eq!(links(Site::Own(Arc::new(domain)), ""), own);

@@ -37,12 +37,7 @@ fn solved(challenge: &Challenge) -> String {
 }
 
 /// The number of the solution, or the reason why it does not count.
-fn verify(
-    challenges: &Challenges,
-    subjects: &[Subject],
-    solution: &str,
-    at: Timestamp,
-) -> Result<u32, String> {
+fn verify(challenges: &Challenges, subjects: &[Subject], solution: &str, at: Timestamp) -> Result<u32, String> {
     let verified = challenges.demand(1, "", subjects, Some(solution), &[0; 36], at);
     verified.map_err(|problem| problem.detail().to_owned())
 }
@@ -52,13 +47,9 @@ fn a_solution_is_valid_for_one_person_and_event_and_for_ten_minutes() {
     let challenges = always();
     let solution = solved(&issued(&challenges));
     let shown = json!(issued(&challenges)).to_string();
-    assert!(
-        !shown.contains(&text::hex(&ANN.1.0.to_be_bytes())),
-        "{shown}"
-    );
-    let check = |(event, buyer), solution: &str, at| {
-        verify(&challenges, &[Subject::joining(event, buyer)], solution, at)
-    };
+    assert!(!shown.contains(&text::hex(&ANN.1.0.to_be_bytes())), "{shown}");
+    let check =
+        |(event, buyer), solution: &str, at| verify(&challenges, &[Subject::joining(event, buyer)], solution, at);
     assert_eq!(check(ANN, &solution, NOW), Ok(NONCE));
     assert_eq!(check(ANN, &solution, NOW.plus_ms(VALID_MS)), Ok(NONCE));
     let refused = |who, solution: &str, at, why: &'static str| {
@@ -79,12 +70,7 @@ fn a_solution_is_valid_for_one_person_and_event_and_for_ten_minutes() {
         solved(&challenge)
     };
     refused(ANN, &easier, NOW, "the challenge was not issued here");
-    refused(
-        ANN,
-        "x",
-        NOW,
-        "the solution is not a JSON document in Base64",
-    );
+    refused(ANN, "x", NOW, "the solution is not a JSON document in Base64");
 }
 
 #[test]
@@ -95,10 +81,7 @@ fn work_does_not_count_where_a_service_recognizes_people_and_waiting_does() {
     let subject = [Subject::joining(ANN.0, ANN.1)];
     let later = NOW.plus_ms(WAIT_MS);
     let worked = verify(&challenges, &subject, &solved(&challenge), later);
-    assert_eq!(
-        worked,
-        Err("a service has to recognize a person instead".to_owned())
-    );
+    assert_eq!(worked, Err("a service has to recognize a person instead".to_owned()));
     assert_eq!(verify(&challenges, &subject, &waited, later), Ok(NONCE));
 }
 
@@ -130,8 +113,5 @@ fn a_challenge_is_required_only_while_many_join() {
     assert!(!join(1_000), "the last second was busy");
     assert!(join(2_000) && join(5_000));
     let unverified = challenges.check(ANN.0, ANN.1, true, None, &ENTROPY, NOW.plus_ms(9_000));
-    assert!(
-        unverified.is_err(),
-        "it is always required of unverified addresses"
-    );
+    assert!(unverified.is_err(), "it is always required of unverified addresses");
 }

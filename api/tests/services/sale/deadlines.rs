@@ -15,14 +15,8 @@ fn the_deadline_is_the_end_of_a_day_at_the_venue_before_that_of_the_event() {
     let start = parse_time("2027-04-10T18:00:00Z");
     let at = |now| last_minute(terms, start, "Europe/Berlin", parse_time(now).unwrap());
     // Half past midnight in Berlin, and summer time begins within the week.
-    assert_eq!(
-        at("2027-03-24T23:30:00Z"),
-        parse_time("2027-04-01T21:59:00Z")
-    );
-    assert_eq!(
-        at("2027-04-07T18:00:00Z"),
-        parse_time("2027-04-09T21:59:00Z")
-    );
+    assert_eq!(at("2027-03-24T23:30:00Z"), parse_time("2027-04-01T21:59:00Z"));
+    assert_eq!(at("2027-04-07T18:00:00Z"), parse_time("2027-04-09T21:59:00Z"));
     assert_eq!(at("2027-04-07T18:00:01Z"), None);
 }
 

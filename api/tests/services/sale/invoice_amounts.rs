@@ -29,11 +29,7 @@ fn equal_tickets_are_one_line_and_tax_is_rounded_once() {
         sold("Adults", 999, 1_900),
     ];
     let all = amounts(&three, &[]);
-    let counts: Vec<(u64, u64)> = all
-        .lines
-        .iter()
-        .map(|line| (line.count, line.net.0))
-        .collect();
+    let counts: Vec<(u64, u64)> = all.lines.iter().map(|line| (line.count, line.net.0)).collect();
     // 29.97 contain 4.79 (4.7851) of tax, and not three times 1.60.
     assert_eq!(counts, [(3, 2_997 - 479), (1, 467)]);
     assert_eq!((all.paid, all.tax()), (Money(3_497), Money(479 + 33)));
@@ -55,8 +51,7 @@ fn tickets() -> impl Strategy<Value = Vec<(u64, u16, u8)>> {
     let rates = prop::collection::vec(rate, 1..4);
     let tickets = prop::collection::vec((price, 0..3usize, 0..4u8), 1..65);
     (rates, tickets).prop_map(|(rates, tickets)| {
-        let ticket =
-            |(price, at, returned): (u64, usize, u8)| (price, rates[at % rates.len()], returned);
+        let ticket = |(price, at, returned): (u64, usize, u8)| (price, rates[at % rates.len()], returned);
         tickets.into_iter().map(ticket).collect()
     })
 }

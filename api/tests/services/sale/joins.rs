@@ -33,10 +33,6 @@ async fn a_batch_waits_a_moment_for_those_who_are_expected() {
     assert_eq!(complete, Some(37), "three quarters of the last 50");
 
     enqueue(&joins, 2);
-    assert_eq!(
-        joins.next_batch(EVENT, 40).await.len(),
-        2,
-        "no further joins"
-    );
+    assert_eq!(joins.next_batch(EVENT, 40).await.len(), 2, "no further joins");
     assert!(joins.next_batch(EVENT, 2).await.is_empty());
 }

@@ -5,27 +5,19 @@ use sale::parts::{Cell, check_orphan_rule};
 /// Rows from the front: `.` free, `o` free and chosen, `x` taken, `w` and `W` a free and a chosen place for a wheelchair, `_` no
 /// chair. Returns the rows with the choice that is offered instead, and `ok` if the choice is allowed.
 fn answer(picture: &str) -> String {
-    let letters: Vec<Vec<char>> = picture
-        .split_whitespace()
-        .map(|row| row.chars().collect())
-        .collect();
+    let letters: Vec<Vec<char>> = picture.split_whitespace().map(|row| row.chars().collect()).collect();
     let cell = |letter: &char| match letter {
         '.' | 'o' => Cell::Free,
         'w' | 'W' => Cell::FreeWheelchair,
         'x' => Cell::Taken,
         _ => Cell::Absent,
     };
-    let rows: Vec<Vec<Cell>> = letters
-        .iter()
-        .map(|row| row.iter().map(cell).collect())
-        .collect();
+    let rows: Vec<Vec<Cell>> = letters.iter().map(|row| row.iter().map(cell).collect()).collect();
     let numbered = letters.iter().enumerate().flat_map(|(number, row)| {
         let columns = row.iter().enumerate();
         columns.map(move |(column, letter)| ((number, column), *letter))
     });
-    let chosen = numbered
-        .clone()
-        .filter(|(_, letter)| "oW".contains(*letter));
+    let chosen = numbered.clone().filter(|(_, letter)| "oW".contains(*letter));
     let Some(refused) = check_orphan_rule(&rows, &chosen.map(|(at, _)| at).collect()) else {
         return "ok".to_owned();
     };
@@ -91,8 +83,5 @@ fn places_for_wheelchairs_are_chosen_freely() {
 fn the_rule_ends_when_few_chairs_are_left() {
     let sold = "x".repeat(50);
     assert_eq!(answer(&format!(".oo.. {sold}")), "ok");
-    assert_eq!(
-        answer(&format!(".oo..... {sold}")),
-        format!("oo...... {sold}")
-    );
+    assert_eq!(answer(&format!(".oo..... {sold}")), format!("oo...... {sold}"));
 }

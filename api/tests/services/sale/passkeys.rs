@@ -34,8 +34,7 @@ const VECTORS: [[&str; 4]; 2] = [
 fn the_signatures_of_the_standards_test_vectors_are_valid_and_changed_ones_are_not() {
     let shop = RelyingParty::of("https://example.org").expect("a host name");
     for vector in VECTORS {
-        let [key, authenticator, client, signature] =
-            vector.map(|part| parse_hex(part).expect("hexadecimal digits"));
+        let [key, authenticator, client, signature] = vector.map(|part| parse_hex(part).expect("hexadecimal digits"));
         let ceremony = Ceremony {
             client_data: &client,
             authenticator_data: &authenticator,
@@ -52,10 +51,7 @@ fn the_signatures_of_the_standards_test_vectors_are_valid_and_changed_ones_are_n
             authenticator_data: &verified,
         };
         assert!(!changed.is_signed(&key, &signature));
-        assert_eq!(
-            changed.check("webauthn.get", &shop).map(|it| it.len()),
-            Ok(32)
-        );
+        assert_eq!(changed.check("webauthn.get", &shop).map(|it| it.len()), Ok(32));
         assert!(changed.check("webauthn.create", &shop).is_err());
         let other = RelyingParty::of("https://example.com").expect("a host name");
         assert!(changed.check("webauthn.get", &other).is_err());
@@ -81,15 +77,9 @@ fn passkeys_are_bound_to_the_origin_that_browsers_send() {
 #[test]
 fn passkeys_need_a_host_name() {
     let id = |url| RelyingParty::of(url).map(|shop| shop.id);
-    assert_eq!(
-        id("https://Tickets.example:8443").as_deref(),
-        Some("tickets.example")
-    );
+    assert_eq!(id("https://Tickets.example:8443").as_deref(), Some("tickets.example"));
     let local = RelyingParty::of("http://127.0.0.1:8080").expect("this machine");
-    assert_eq!(
-        (&*local.id, &*local.origin),
-        ("localhost", "http://localhost:8080")
-    );
+    assert_eq!((&*local.id, &*local.origin), ("localhost", "http://localhost:8080"));
     for address in ["http://192.0.2.1:8080", "https://[2001:db8::1]", "", "/"] {
         assert_eq!(id(address), None, "{address}");
     }

@@ -19,15 +19,8 @@ const PAYING: [&str; 9] = [
 fn sources(folder: &Path) -> Vec<PathBuf> {
     let entries = std::fs::read_dir(folder).expect("a folder");
     let paths = entries.map(|it| it.expect("an entry").path());
-    let all = paths.flat_map(|path| {
-        if path.is_dir() {
-            sources(&path)
-        } else {
-            vec![path]
-        }
-    });
-    all.filter(|it| it.extension().is_some_and(|it| it == "rs"))
-        .collect()
+    let all = paths.flat_map(|path| if path.is_dir() { sources(&path) } else { vec![path] });
+    all.filter(|it| it.extension().is_some_and(|it| it == "rs")).collect()
 }
 
 /// The files of services that have a line of code with one of these texts.

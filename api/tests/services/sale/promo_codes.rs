@@ -41,18 +41,11 @@ fn every_single_code_is_found_however_it_is_typed_and_no_other() {
             });
             assert_eq!(find_code(&rules, &code), expected, "{code}");
             let typed = code.replace('-', " ").replace('0', "o").replace('1', "l");
-            assert_eq!(
-                find_code(&rules, &typed.to_lowercase()),
-                expected,
-                "{typed}"
-            );
+            assert_eq!(find_code(&rules, &typed.to_lowercase()), expected, "{typed}");
             assert!(codes.insert(code));
         }
     }
-    let common = Some(VoucherCode {
-        voucher: 1,
-        single: 0,
-    });
+    let common = Some(VoucherCode { voucher: 1, single: 0 });
     for typed in ["FRÜHLING25", "früh ling-25", " Früh-Ling 25 "] {
         assert_eq!(find_code(&rules, typed), common, "{typed}");
     }

@@ -48,10 +48,7 @@ fn a_waiting_buyer_gets_position_people_ahead_wait_and_odds() {
 fn the_chance_as_a_number_agrees_with_its_word() {
     let mut before = 0;
     for available in 0..400 {
-        let position = Position {
-            available,
-            ..WAITING
-        };
+        let position = Position { available, ..WAITING };
         let chance = position.chance_in_20().expect("a place");
         let expected = match position.odds().expect("a place") {
             "good" => 17..=19,
@@ -74,15 +71,7 @@ fn the_chance_as_a_number_agrees_with_its_word() {
 #[test]
 fn a_position_that_the_remaining_seats_cannot_serve_gets_no_estimate() {
     let scarce = |available| {
-        let answer = answer(
-            &Position {
-                available,
-                ..WAITING
-            },
-            Beacon::Test,
-            0,
-            Timestamp(0),
-        );
+        let answer = answer(&Position { available, ..WAITING }, Beacon::Test, 0, Timestamp(0));
         (answer.estimated_wait_minutes, answer.odds)
     };
     assert_eq!(
@@ -109,10 +98,7 @@ fn a_pass_turns_from_admitted_to_expired_at_its_end() {
         ..admitted
     };
     let again = answer(&nobody_waits, 10);
-    assert_eq!(
-        (again.status, again.admitted_until),
-        ("admitted".into(), None)
-    );
+    assert_eq!((again.status, again.admitted_until), ("admitted".into(), None));
     let sold_out = Position {
         state: WaitingRoomState::SoldOut,
         ..WAITING

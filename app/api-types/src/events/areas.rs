@@ -176,9 +176,7 @@ impl Area {
 impl SectionView {
     /// The places that the box office can sell.
     pub fn remaining(&self) -> u64 {
-        self.area
-            .as_ref()
-            .map_or(self.counts.available, |it| it.remaining)
+        self.area.as_ref().map_or(self.counts.available, |it| it.remaining)
     }
 }
 
@@ -195,17 +193,11 @@ impl EventView {
     }
 
     /// The tiers of an area with their sections, in the order of their sale.
-    pub fn tiers_of<'a>(
-        &'a self,
-        area: &'a Area,
-    ) -> impl Iterator<Item = (&'a PriceTier, &'a SectionView)> {
+    pub fn tiers_of<'a>(&'a self, area: &'a Area) -> impl Iterator<Item = (&'a PriceTier, &'a SectionView)> {
         (0..).zip(&area.tiers).filter_map(|(number, tier)| {
             let is_tier = |it: &SectionArea| it.name == area.name && it.tier == Some(number);
             let mut sections = self.sections.iter();
-            Some((
-                tier,
-                sections.find(|it| it.area.as_ref().is_some_and(is_tier))?,
-            ))
+            Some((tier, sections.find(|it| it.area.as_ref().is_some_and(is_tier))?))
         })
     }
 

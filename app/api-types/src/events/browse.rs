@@ -283,9 +283,7 @@ impl EventView {
     /// Whether no ticket costs anything.
     pub fn is_free(&self) -> bool {
         let mut sections = self.sections.iter();
-        sections.all(|section| {
-            section.price == 0 && section.type_prices.iter().all(|price| *price == 0)
-        })
+        sections.all(|section| section.price == 0 && section.type_prices.iter().all(|price| *price == 0))
     }
 
     /// Whether holders can resell their tickets.

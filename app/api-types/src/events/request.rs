@@ -109,10 +109,7 @@ pub struct TicketTypeRequest {
 }
 
 /// Repeated requests are recognised by their JSON, in which absent sections have been an empty list.
-pub fn list_or_empty<S: Serializer>(
-    sections: &Option<Vec<SectionRequest>>,
-    serializer: S,
-) -> Result<S::Ok, S::Error> {
+pub fn list_or_empty<S: Serializer>(sections: &Option<Vec<SectionRequest>>, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.collect_seq(sections.iter().flatten())
 }
 

@@ -13,15 +13,8 @@ impl EventView {
             return;
         };
         translations.reader = Some(language);
-        let areas = self
-            .areas
-            .iter_mut()
-            .filter_map(|it| it.description.as_mut());
-        let optional = [
-            &mut self.previous_name,
-            &mut about.description,
-            &mut about.refund_rules,
-        ];
+        let areas = self.areas.iter_mut().filter_map(|it| it.description.as_mut());
+        let optional = [&mut self.previous_name, &mut about.description, &mut about.refund_rules];
         let texts = optional.into_iter().flatten().chain([&mut self.name]);
         for text in texts.chain(areas) {
             Translations::replace(&about.translations, language, text);

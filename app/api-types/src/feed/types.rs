@@ -16,11 +16,7 @@ impl FactType {
     }
 }
 
-const fn row(
-    name: &'static str,
-    fields: &'static [&'static str],
-    description: &'static str,
-) -> FactType {
+const fn row(name: &'static str, fields: &'static [&'static str], description: &'static str) -> FactType {
     FactType {
         name,
         description,

@@ -21,9 +21,7 @@ fn document() -> Value {
     for operation in rows::operations() {
         let operation = operation.with_common_headers();
         for (name, schema) in operation.schemas {
-            let known = schemas
-                .entry(name.clone())
-                .or_insert_with(|| schema.clone());
+            let known = schemas.entry(name.clone()).or_insert_with(|| schema.clone());
             assert!(
                 *known == schema,
                 "two schemas are named {name}: rename one with `#[schema(as = ...)]`"
@@ -31,9 +29,9 @@ fn document() -> Value {
         }
         paths[operation.row.path][operation.row.method.to_lowercase()] = operation.json;
     }
-    let bearer =
-        |description| json!({"type": "http", "scheme": "bearer", "description": description});
-    let header = |name, description| json!({"type": "apiKey", "in": "header", "name": name, "description": description});
+    let bearer = |description| json!({"type": "http", "scheme": "bearer", "description": description});
+    let header =
+        |name, description| json!({"type": "apiKey", "in": "header", "name": name, "description": description});
     let license = env!("CARGO_PKG_LICENSE");
     json!({
         "openapi": "3.1.0",
@@ -96,18 +94,12 @@ fn the_embedded_document_describes_the_rows_and_their_types() {
 
 /// Names of the fields of a request's query, and of its JSON body.
 fn request_fields(operation: &Operation) -> (Vec<&str>, Vec<&str>) {
-    let parameters = operation.json["parameters"]
-        .as_array()
-        .into_iter()
-        .flatten();
+    let parameters = operation.json["parameters"].as_array().into_iter().flatten();
     let query = parameters.filter(|parameter| parameter["in"] == "query");
     let query = query.filter_map(|parameter| parameter["name"].as_str());
     let body = &operation.json["requestBody"]["content"]["application/json"]["schema"]["$ref"];
     let name = body.as_str().and_then(|path| path.rsplit('/').next());
-    let schema = operation
-        .schemas
-        .iter()
-        .find(|(known, _)| Some(&**known) == name);
+    let schema = operation.schemas.iter().find(|(known, _)| Some(&**known) == name);
     let body = schema.and_then(|(_, schema)| schema["properties"].as_object());
     let body = body.into_iter().flatten().map(|(name, _)| &**name);
     (query.collect(), body.collect())
@@ -153,11 +145,7 @@ fn every_row_agrees_with_its_path_and_its_types() {
 
         let segments = row.path.split('/');
         let in_path = segments.filter_map(|segment| segment.strip_prefix('{')?.strip_suffix('}'));
-        assert_eq!(
-            Vec::from_iter(in_path),
-            row.parameters,
-            "the parameters of {name}"
-        );
+        assert_eq!(Vec::from_iter(in_path), row.parameters, "the parameters of {name}");
 
         assert_eq!(
             row.has_body,
@@ -170,10 +158,7 @@ fn every_row_agrees_with_its_path_and_its_types() {
             json!({}),
             "{name} needs the media type of its answer in `openapi`"
         );
-        let needs_caller = row
-            .arguments
-            .iter()
-            .any(|name| ["caller", "audit"].contains(name));
+        let needs_caller = row.arguments.iter().any(|name| ["caller", "audit"].contains(name));
         let has_caller = json["security"][0]["bearer"].is_array();
         assert!(
             has_caller || !needs_caller,

@@ -9,7 +9,8 @@ use api_types::problem::ProblemBody;
 
 const JSON: &str = "application/json";
 
-const HOUSE: &str = "Id of one of the caller's houses. The default is their first house, unless the route states otherwise.";
+const HOUSE: &str =
+    "Id of one of the caller's houses. The default is their first house, unless the route states otherwise.";
 
 const IDEMPOTENCY_KEY: &str = "Repeating a request with the same key and body has no further effect. The same key with another body is \
     refused (`IDEMPOTENCY_KEY_REUSED`). A reservation that was refused because its seats are taken stays refused for ten minutes, so \
@@ -53,9 +54,7 @@ impl Operation {
             "security": Vec::from_iter(scheme.map(|scheme| json!({scheme: []}))),
         });
         let lines: Vec<&str> = row.doc.iter().map(|line| line.trim()).collect();
-        let mut paragraphs = lines
-            .split(|line| line.is_empty())
-            .map(|lines| lines.join(" "));
+        let mut paragraphs = lines.split(|line| line.is_empty()).map(|lines| lines.join(" "));
         json["summary"] = paragraphs.next().into();
         if let Some(description) = paragraphs.reduce(|all, next| format!("{all}\n\n{next}")) {
             json["description"] = description.into();
@@ -63,9 +62,8 @@ impl Operation {
         let (status, parameters, schemas) = (row.status, row.parameters, Vec::new());
         let mut operation = Self { row, json, schemas };
         for name in parameters {
-            operation.add_parameter(
-                json!({"name": name, "in": "path", "required": true, "schema": {"type": "string"}}),
-            );
+            operation
+                .add_parameter(json!({"name": name, "in": "path", "required": true, "schema": {"type": "string"}}));
         }
         operation
             .also_empty(status, reason(status))
@@ -102,7 +100,9 @@ impl Operation {
     /// An optional header of the request.
     pub fn header(mut self, name: &str, description: &str) -> Self {
         let schema = json!({"type": ["string", "null"]});
-        self.add_parameter(json!({"name": name, "in": "header", "description": description, "required": false, "schema": schema}));
+        self.add_parameter(
+            json!({"name": name, "in": "header", "description": description, "required": false, "schema": schema}),
+        );
         self
     }
 
@@ -136,8 +136,7 @@ impl Operation {
             json!({"type": "string"})
         };
         // The only media type for files that the generator for Python supports.
-        let content =
-            json!({"application/octet-stream": {"schema": binary()}, usual: {"schema": schema}});
+        let content = json!({"application/octet-stream": {"schema": binary()}, usual: {"schema": schema}});
         self.json["requestBody"] = json!({"required": true, "content": content});
         self
     }
@@ -197,12 +196,8 @@ impl Operation {
     }
 
     fn problem(mut self, status: &str, description: &str) -> Self {
-        let content =
-            json!({"application/problem+json": {"schema": self.reference::<ProblemBody>()}});
-        self.response(
-            status,
-            json!({"description": description, "content": content}),
-        )
+        let content = json!({"application/problem+json": {"schema": self.reference::<ProblemBody>()}});
+        self.response(status, json!({"description": description, "content": content}))
     }
 
     fn response(mut self, status: &str, response: Value) -> Self {
@@ -231,8 +226,7 @@ impl Operation {
         let mut schemas = vec![(T::name().into_owned(), T::schema())];
         T::schemas(&mut schemas);
         let schemas = schemas.into_iter();
-        self.schemas
-            .extend(schemas.map(|(name, schema)| (name, json!(schema))));
+        self.schemas.extend(schemas.map(|(name, schema)| (name, json!(schema))));
         json!({"$ref": format!("#/components/schemas/{}", T::name())})
     }
 }

@@ -56,11 +56,7 @@ impl EventFile {
     ///
     /// # Errors
     /// The parts contradict each other.
-    pub fn encode(
-        record: &EventRecord,
-        seal: u64,
-        shards: Vec<Vec<Part>>,
-    ) -> Result<Bytes, FileError> {
+    pub fn encode(record: &EventRecord, seal: u64, shards: Vec<Vec<Part>>) -> Result<Bytes, FileError> {
         let slices = shards.iter().cloned().map(Ledger::from_parts);
         let slices = slices.collect::<Result<Vec<_>, _>>().map_err(malformed)?;
         let keys = ArchiveKey::all_of(&slices);
@@ -102,11 +98,7 @@ impl EventFile {
         if !file.is_empty() {
             return Err(malformed("it continues after its last part"));
         }
-        Ok(Self {
-            record,
-            seal,
-            slices,
-        })
+        Ok(Self { record, seal, slices })
     }
 }
 
@@ -145,11 +137,7 @@ pub async fn read_holdings(
 }
 
 /// Reads one frame. If its checksum is wrong, the store verifies and repairs the whole file.
-async fn read_frame(
-    blobs: &dyn BlobStore,
-    file: BlobId,
-    number: usize,
-) -> Result<Bytes, FileError> {
+async fn read_frame(blobs: &dyn BlobStore, file: BlobId, number: usize) -> Result<Bytes, FileError> {
     let key = BlobKey::archive(file);
     if let Some(range) = locate_frame(blobs, key, number).await?
         && let Ok(frame) = take_frame(&mut blobs.read_range(key, range).await?)
@@ -160,30 +148,19 @@ async fn read_frame(
 }
 
 /// Where a frame is, by lengths that are not verified; `None` if the file is certainly damaged.
-async fn locate_frame(
-    blobs: &dyn BlobStore,
-    key: BlobKey,
-    number: usize,
-) -> Result<Option<Range<u64>>, BlobError> {
+async fn locate_frame(blobs: &dyn BlobStore, key: BlobKey, number: usize) -> Result<Option<Range<u64>>, BlobError> {
     let mut range = 0..PRELUDE.len() as u64;
     let mut is_plausible = blobs.read_range(key, range.clone()).await? == PRELUDE[..];
     for _ in 0..=number {
         let body = range.end + FRAME_HEADER_BYTES as u64;
-        let length = blobs
-            .read_range(key, range.end..body)
-            .await?
-            .try_get_u32_le();
+        let length = blobs.read_range(key, range.end..body).await?.try_get_u32_le();
         is_plausible &= length.is_ok();
         range = range.end..body + u64::from(length.unwrap_or(0));
     }
     Ok(is_plausible.then_some(range))
 }
 
-async fn verified_frame(
-    blobs: &dyn BlobStore,
-    key: BlobKey,
-    number: usize,
-) -> Result<Bytes, FileError> {
+async fn verified_frame(blobs: &dyn BlobStore, key: BlobKey, number: usize) -> Result<Bytes, FileError> {
     let mut whole = blobs.read(key).await?;
     if !whole.starts_with(PRELUDE) {
         return Err(malformed("it has an unknown format"));

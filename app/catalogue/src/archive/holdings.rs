@@ -12,9 +12,7 @@ use std::ops::Range;
 use bytes::{Buf, BufMut, Bytes, BytesMut, TryGetError};
 use ledger::outcome::OrderPhase;
 use ledger::seats::{Ticket, TicketState, ticket_id};
-use ledger::{
-    BuyerId, EventId, Ledger, LegKey, OrderId, SeatNo, SectionKey, SectionNo, ShardId, Timestamp,
-};
+use ledger::{BuyerId, EventId, Ledger, LegKey, OrderId, SeatNo, SectionKey, SectionNo, ShardId, Timestamp};
 
 use super::ArchiveKey;
 use super::file::{FileError, malformed, put_frame, take_frame};
@@ -23,11 +21,7 @@ use crate::blobs::BlobError;
 const ENTRIES_PER_BUCKET: usize = 64;
 
 // Persisted: an entry states the position of its order's phase here, from 1, or 0 if the person is not the buyer.
-const PHASES: [OrderPhase; 3] = [
-    OrderPhase::Paid,
-    OrderPhase::Refunding,
-    OrderPhase::Refunded,
-];
+const PHASES: [OrderPhase; 3] = [OrderPhase::Paid, OrderPhase::Refunding, OrderPhase::Refunded];
 // Persisted: the flags of a ticket.
 const HAS_SEAT: u8 = 1;
 const IS_VOID: u8 = 2;
@@ -173,20 +167,11 @@ fn decode(mut entries: Bytes, event: EventId, person: BuyerId) -> Result<Holding
         let at = Timestamp(entries.try_get_u64_le()?);
         let phase = usize::from(entries.try_get_u8()?).checked_sub(1);
         let phase = phase.and_then(|phase| PHASES.get(phase).copied());
-        let order = phase.map(|phase| HeldOrder {
-            id,
-            event,
-            at,
-            phase,
-        });
+        let order = phase.map(|phase| HeldOrder { id, event, at, phase });
         holdings.orders.extend(order.filter(|_| is_wanted));
         for _ in 0..entries.try_get_u16_le()? {
             let shard = ShardId(entries.try_get_u16_le()?);
-            let [leg, ordinal, flags] = [
-                entries.try_get_u8()?,
-                entries.try_get_u8()?,
-                entries.try_get_u8()?,
-            ];
+            let [leg, ordinal, flags] = [entries.try_get_u8()?, entries.try_get_u8()?, entries.try_get_u8()?];
             let section = SectionNo(entries.try_get_u16_le()?);
             let (seat, revision) = (entries.try_get_u16_le()?, entries.try_get_u16_le()?);
             holdings.tickets.extend(is_wanted.then(|| HeldTicket {

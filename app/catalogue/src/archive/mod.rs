@@ -133,9 +133,7 @@ impl Archive {
 
     /// The houses whose archived events use a hall plan or a picture.
     pub fn users_of(&self, document: DocumentId) -> impl Iterator<Item = u128> {
-        let uses = self
-            .document_uses
-            .range((document, 0)..=(document, u128::MAX));
+        let uses = self.document_uses.range((document, 0)..=(document, u128::MAX));
         uses.map(|((_, house), _)| *house)
     }
 

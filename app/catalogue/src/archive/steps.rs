@@ -22,19 +22,13 @@ impl Catalogue {
                 }
                 *seal
             }
-            ArchiveCommand::Record {
-                event,
-                seal,
-                contents,
-            } => self.record_archive(*event, *seal, contents)?,
+            ArchiveCommand::Record { event, seal, contents } => self.record_archive(*event, *seal, contents)?,
             ArchiveCommand::BeginRestore {
                 event,
                 seal,
                 ignores_caps,
             } => self.begin_restore(*event, *seal, *ignores_caps)?,
-            ArchiveCommand::FinishRestore { seal, record, at } => {
-                self.finish_restore(*seal, record, *at)?
-            }
+            ArchiveCommand::FinishRestore { seal, record, at } => self.finish_restore(*seal, record, *at)?,
         };
         Ok(CatalogueAcceptance::ArchiveUpdated { seal })
     }
@@ -44,9 +38,7 @@ impl Catalogue {
         match self.archive.status(event) {
             ArchiveStatus::Live => Ok(()),
             ArchiveStatus::Archived => Err(CatalogueRejection::EventArchived),
-            ArchiveStatus::Archiving | ArchiveStatus::Restoring => {
-                Err(CatalogueRejection::EventInTransit)
-            }
+            ArchiveStatus::Archiving | ArchiveStatus::Restoring => Err(CatalogueRejection::EventInTransit),
         }
     }
 
@@ -70,12 +62,7 @@ impl Catalogue {
         Ok(self.archive.last_seal)
     }
 
-    fn record_archive(
-        &mut self,
-        event: EventId,
-        seal: u64,
-        contents: &Contents,
-    ) -> Result<u64, CatalogueRejection> {
+    fn record_archive(&mut self, event: EventId, seal: u64, contents: &Contents) -> Result<u64, CatalogueRejection> {
         if self.archived_with(event, seal).is_ok() {
             return Ok(seal);
         }
@@ -92,21 +79,12 @@ impl Catalogue {
         Ok(seal)
     }
 
-    fn archived_with(
-        &self,
-        event: EventId,
-        seal: u64,
-    ) -> Result<Arc<ArchivedEvent>, CatalogueRejection> {
+    fn archived_with(&self, event: EventId, seal: u64) -> Result<Arc<ArchivedEvent>, CatalogueRejection> {
         let archived = self.archive.event(event).filter(|it| it.seal == seal);
         archived.cloned().ok_or(CatalogueRejection::SealStale)
     }
 
-    fn begin_restore(
-        &mut self,
-        event: EventId,
-        seal: u64,
-        ignores_caps: bool,
-    ) -> Result<u64, CatalogueRejection> {
+    fn begin_restore(&mut self, event: EventId, seal: u64, ignores_caps: bool) -> Result<u64, CatalogueRejection> {
         let archived = self.archived_with(event, seal)?;
         let has_begun = self.archive.restoring.contains(&event);
         if !has_begun && !ignores_caps && !self.has_room_to_restore(&archived) {
@@ -137,12 +115,7 @@ impl Catalogue {
             && fits(own_seats, SEATS_PER_ORGANIZER_MAX)
     }
 
-    fn finish_restore(
-        &mut self,
-        seal: u64,
-        record: &EventRecord,
-        at: Timestamp,
-    ) -> Result<u64, CatalogueRejection> {
+    fn finish_restore(&mut self, seal: u64, record: &EventRecord, at: Timestamp) -> Result<u64, CatalogueRejection> {
         let event = record.plan.event;
         let archived = self.archived_with(event, seal)?;
         if !self.archive.restoring.contains(&event) {
@@ -160,8 +133,7 @@ impl Catalogue {
         self.events.insert(event, Arc::new(record.clone()));
         self.relations.add(record);
         let installed = archived.contents.shards.iter().map(|it| (event, *it));
-        self.installed
-            .extend(installed.map(|key| (key, record.plan.version)));
+        self.installed.extend(installed.map(|key| (key, record.plan.version)));
         Ok(seal)
     }
 }

@@ -2,9 +2,7 @@ use proto::v1::catalogue_part::Kind;
 use proto::wire::Wire;
 use proto::{DecodeError, messages, newtypes, oneof, v1};
 
-use crate::archive::{
-    AccountSum, Archive, ArchiveCommand, ArchivedEvent, Contents, Overview, TillSum,
-};
+use crate::archive::{AccountSum, Archive, ArchiveCommand, ArchivedEvent, Contents, Overview, TillSum};
 use crate::blobs::BlobId;
 
 newtypes! { BlobId(u128) }
@@ -65,10 +63,7 @@ pub(super) fn parts(archive: &Archive) -> impl Iterator<Item = Kind> {
     state.map(Kind::ArchiveState).into_iter().chain(events)
 }
 
-pub(super) fn restore_state(
-    archive: &mut Archive,
-    wire: v1::ArchiveState,
-) -> Result<(), DecodeError> {
+pub(super) fn restore_state(archive: &mut Archive, wire: v1::ArchiveState) -> Result<(), DecodeError> {
     use proto::wire::counter;
 
     archive.is_default = wire.is_default;

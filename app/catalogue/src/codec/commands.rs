@@ -6,9 +6,7 @@ use proto::wire::{Wire, cluster_version};
 use proto::{DecodeError, numbered, oneof, v1};
 
 use super::nodes::{decode_change, encode_change};
-use crate::{
-    AuditEntry, CatalogueAcceptance, CatalogueCommand, CatalogueOutcome, CatalogueRejection,
-};
+use crate::{AuditEntry, CatalogueAcceptance, CatalogueCommand, CatalogueOutcome, CatalogueRejection};
 
 oneof! { CatalogueCommand = catalogue_command::Kind {
     FixShards(shards),
@@ -261,9 +259,7 @@ pub fn encode_outcome(outcome: &CatalogueOutcome) -> Bytes {
 
 pub fn decode_outcome(bytes: &[u8]) -> Result<CatalogueOutcome, DecodeError> {
     match v1::CatalogueOutcome::decode(bytes)?.kind {
-        Some(catalogue_outcome::Kind::Rejection(rejection)) => {
-            Wire::decode(rejection, "outcome").map(Err)
-        }
+        Some(catalogue_outcome::Kind::Rejection(rejection)) => Wire::decode(rejection, "outcome").map(Err),
         acceptance => Wire::decode(acceptance, "outcome").map(Ok),
     }
 }

@@ -4,11 +4,11 @@ use proto::{messages, newtypes, numbers, oneof};
 use crate::blocks::NamedBlock;
 use crate::imported::ImportedPlaces;
 use crate::{
-    AccessFile, AreaDetails, BankAccount, ChangeDetails, ClosedSum, Closing, CorrectEvent, Day,
-    DocumentFile, DocumentFormat, DocumentId, DoorRules, Draft, DraftId, EarlierLogo, EventDetails,
-    EventRecord, Fee, House, InvoiceFacts, InvoicedArea, KeyBinding, ListKind, MemberCheck,
-    PhaseAccess, Piece, ProductionId, Question, QuestionKind, ReturnDeadline, ReviewRules,
-    ReviewSign, ReviewWeight, RoomMessage, Seller, Tax, TaxRate, TicketType, Tier,
+    AccessFile, AreaDetails, BankAccount, ChangeDetails, ClosedSum, Closing, CorrectEvent, Day, DocumentFile,
+    DocumentFormat, DocumentId, DoorRules, Draft, DraftId, EarlierLogo, EventDetails, EventRecord, Fee, House,
+    InvoiceFacts, InvoicedArea, KeyBinding, ListKind, MemberCheck, PhaseAccess, Piece, ProductionId, Question,
+    QuestionKind, ReturnDeadline, ReviewRules, ReviewSign, ReviewWeight, RoomMessage, Seller, Tax, TaxRate, TicketType,
+    Tier,
 };
 use crate::{EarlierFacts, TranslatedText, Translation};
 

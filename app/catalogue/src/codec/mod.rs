@@ -15,10 +15,6 @@ mod settlement_mails;
 mod snapshot;
 mod subscriptions;
 
-pub use commands::{
-    decode_audited, decode_command, decode_outcome, encode_audited, encode_command, encode_outcome,
-};
-pub use people::{
-    SystemCommand, decode_system_command, encode_people_command, restore_system, system_parts,
-};
+pub use commands::{decode_audited, decode_command, decode_outcome, encode_audited, encode_command, encode_outcome};
+pub use people::{SystemCommand, decode_system_command, encode_people_command, restore_system, system_parts};
 pub use snapshot::{restore, save};

@@ -7,11 +7,7 @@ use proto::{DecodeError, v1};
 type Groups = Vec<(u32, GroupPlacement)>;
 
 /// A command's new placement, and the version that it replaces.
-pub(super) fn encode_change(
-    expected: u64,
-    replication: u8,
-    groups: &[(u32, GroupPlacement)],
-) -> v1::Placement {
+pub(super) fn encode_change(expected: u64, replication: u8, groups: &[(u32, GroupPlacement)]) -> v1::Placement {
     let groups = groups.iter().map(|(group, desired)| (group, desired));
     v1::Placement {
         version: expected,

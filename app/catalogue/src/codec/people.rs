@@ -28,9 +28,7 @@ pub fn encode_people_command(entry: Option<&AuditEntry>, command: &PeopleCommand
 }
 
 /// Decodes a command of the system group's log and its audit entry, if it has one.
-pub fn decode_system_command(
-    bytes: &[u8],
-) -> Result<(Option<AuditEntry>, SystemCommand), DecodeError> {
+pub fn decode_system_command(bytes: &[u8]) -> Result<(Option<AuditEntry>, SystemCommand), DecodeError> {
     let wire = v1::CatalogueCommand::decode(bytes)?;
     let entry = Wire::decode(wire.by, "by")?;
     let command = match wire.kind {
@@ -58,9 +56,7 @@ pub fn system_parts<'a>(
 ///
 /// # Errors
 /// The index of the first part that cannot be decoded, and the reason.
-pub fn restore_system(
-    parts: impl Iterator<Item = Bytes>,
-) -> Result<(Catalogue, People), (usize, DecodeError)> {
+pub fn restore_system(parts: impl Iterator<Item = Bytes>) -> Result<(Catalogue, People), (usize, DecodeError)> {
     let (mut parts, mut first) = (parts.peekable(), 0);
     let own = std::iter::from_fn(|| parts.next_if(|part| people_part(part).is_err()));
     let catalogue = snapshot::restore_from(own.inspect(|_| first += 1))?;

@@ -17,10 +17,7 @@ use crate::archive::ArchivedEvent;
 use crate::payment_accounts::PaymentAccounts;
 use crate::repairs::{Repairs, ShardGeneration};
 use crate::subscriptions::Subscription;
-use crate::{
-    Catalogue, Closing, Documents, Draft, EventRecord, House, KeyBinding, Piece, SettingsReport,
-    version,
-};
+use crate::{Catalogue, Closing, Documents, Draft, EventRecord, House, KeyBinding, Piece, SettingsReport, version};
 
 /// The catalogue as a list of encoded snapshot parts.
 pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
@@ -62,12 +59,11 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
         expectations,
         resale_watches,
         settlement_mails,
-        registry:
-            Registry {
-                nodes,
-                removed,
-                placement,
-            },
+        registry: Registry {
+            nodes,
+            removed,
+            placement,
+        },
         audit_log,
         owner,
         idempotency_keys,
@@ -201,11 +197,7 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
         .chain(closings)
         .chain(deletions)
         .chain(retired_slugs)
-        .chain(
-            restores
-                .iter()
-                .map(|restore| Kind::Restore(restore.encode())),
-        )
+        .chain(restores.iter().map(|restore| Kind::Restore(restore.encode())))
         .chain(is_unreconciled.then_some(Kind::Unreconciled(v1::Empty {})))
         .chain(holds_returns.then_some(Kind::ReturnsHeld(v1::Empty {})))
         .chain(generations.values().map(|it| Kind::Generation(it.encode())))
@@ -224,11 +216,7 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
         .chain(expectations)
         .chain(watches)
         .chain(settlement_mails)
-        .map(|kind| {
-            v1::CataloguePart { kind: Some(kind) }
-                .encode_to_vec()
-                .into()
-        })
+        .map(|kind| v1::CataloguePart { kind: Some(kind) }.encode_to_vec().into())
 }
 
 /// Each complete document with its first owner, then an empty piece for each further owner; unfinished uploads come last.
@@ -258,9 +246,7 @@ pub fn restore(parts: &[Bytes]) -> Result<Catalogue, (usize, DecodeError)> {
 }
 
 /// [`restore`] with only one part in memory at a time.
-pub(super) fn restore_from(
-    parts: impl Iterator<Item = Bytes>,
-) -> Result<Catalogue, (usize, DecodeError)> {
+pub(super) fn restore_from(parts: impl Iterator<Item = Bytes>) -> Result<Catalogue, (usize, DecodeError)> {
     let mut catalogue = Catalogue::default();
     for (index, part) in parts.enumerate() {
         restore_part(&mut catalogue, &part).map_err(|error| (index, error))?;
@@ -291,9 +277,7 @@ fn restore_part(catalogue: &mut Catalogue, part: &[u8]) -> Result<(), DecodeErro
             catalogue.deleted.insert(Wire::decode(event, "deleted")?);
         }
         Kind::Node(wire) => {
-            registry
-                .nodes
-                .insert(wire.node, Wire::decode(wire, "node")?);
+            registry.nodes.insert(wire.node, Wire::decode(wire, "node")?);
         }
         Kind::Gone(node) => {
             registry.removed.insert(node);
@@ -328,9 +312,7 @@ fn restore_part(catalogue: &mut Catalogue, part: &[u8]) -> Result<(), DecodeErro
             let house = Wire::decode(wire.house, "Closing.house")?;
             let number = wire.number;
             let closing = Closing::decode(wire, "closing")?;
-            catalogue
-                .closings
-                .insert((house, number), Arc::new(closing));
+            catalogue.closings.insert((house, number), Arc::new(closing));
         }
         Kind::Subscription(wire) => {
             let one = Subscription::decode(wire, "subscription")?;
@@ -389,10 +371,7 @@ fn restore_part(catalogue: &mut Catalogue, part: &[u8]) -> Result<(), DecodeErro
         Kind::ReturnsHeld(_) => catalogue.holds_returns = true,
         Kind::Generation(wire) => {
             let generation = ShardGeneration::decode(wire, "generation")?;
-            catalogue
-                .repairs
-                .generations
-                .insert(generation.shard, generation);
+            catalogue.repairs.generations.insert(generation.shard, generation);
         }
         Kind::RepairRunning(_) => catalogue.repairs.is_running = true,
         Kind::PausedUnopened(event) => {

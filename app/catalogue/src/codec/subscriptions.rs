@@ -1,11 +1,8 @@
 use proto::{messages, newtypes, numbers};
 
-use crate::deliveries::{
-    Attempt, AttemptOutcome, FactNumber, FeedPosition, Message, Report, Retry,
-};
+use crate::deliveries::{Attempt, AttemptOutcome, FactNumber, FeedPosition, Message, Report, Retry};
 use crate::subscriptions::{
-    Admin, NewSubscription, PreviousSecret, ReceiverUrl, Scheme, Settings, State, Subscription,
-    SubscriptionId,
+    Admin, NewSubscription, PreviousSecret, ReceiverUrl, Scheme, Settings, State, Subscription, SubscriptionId,
 };
 
 newtypes! { SubscriptionId(u128), ReceiverUrl(String) }

@@ -40,9 +40,10 @@ impl PaymentAccounts {
         for rule in rules {
             for (at, account) in accounts.iter().enumerate() {
                 if indexes[at].is_none() {
-                    let index = self.iter().enumerate().position(|(index, record)| {
-                        rule(record, account) && !indexes.contains(&Some(index))
-                    });
+                    let index = self
+                        .iter()
+                        .enumerate()
+                        .position(|(index, record)| rule(record, account) && !indexes.contains(&Some(index)));
                     indexes[at] = index;
                 }
             }
@@ -54,15 +55,13 @@ impl PaymentAccounts {
     /// recorded one is another account at the provider, or has the other mode.
     pub fn names_in_payments(&self, accounts: &[AccountSettings]) -> Vec<Option<String>> {
         let matched = accounts.iter().zip(self.indexes(accounts));
-        let names = matched.map(
-            |(account, index)| match index.map(|it| &self.accounts[it]) {
-                Some(record) if record.settings.is_other_account(account) => None,
-                Some(record) if record.settings.mode.contradicts(account.mode) => None,
-                Some(record) => Some(record.name.clone()),
-                None if self.get(&account.name).is_some() => None,
-                None => Some(account.name.clone()),
-            },
-        );
+        let names = matched.map(|(account, index)| match index.map(|it| &self.accounts[it]) {
+            Some(record) if record.settings.is_other_account(account) => None,
+            Some(record) if record.settings.mode.contradicts(account.mode) => None,
+            Some(record) => Some(record.name.clone()),
+            None if self.get(&account.name).is_some() => None,
+            None => Some(account.name.clone()),
+        });
         names.collect()
     }
 
@@ -74,8 +73,7 @@ impl PaymentAccounts {
             let name = account.name.clone();
             let Some(record) = index.map(|it| &self.accounts[it]) else {
                 let renamed = self.get(&name).map(|it| it.settings.name.clone());
-                conflicts
-                    .extend(renamed.map(|renamed| AccountConflict::NameTaken { name, renamed }));
+                conflicts.extend(renamed.map(|renamed| AccountConflict::NameTaken { name, renamed }));
                 continue;
             };
             let (former, present) = if record.settings.provider == account.provider {
@@ -84,19 +82,14 @@ impl PaymentAccounts {
                 (record.settings.provider.clone(), account.provider.clone())
             };
             // Test payments need no refund.
-            let goes_live =
-                (record.settings.mode, account.mode) == (AccountMode::Test, AccountMode::Live);
+            let goes_live = (record.settings.mode, account.mode) == (AccountMode::Test, AccountMode::Live);
             if record.settings.is_other_account(account)
                 && !goes_live
                 && record.settings.provider != NO_PROVIDER
                 && self.has_payments(&record.name)
                 && !removed.contains(&former)
             {
-                conflicts.push(AccountConflict::Replaced {
-                    name,
-                    former,
-                    present,
-                });
+                conflicts.push(AccountConflict::Replaced { name, former, present });
             }
         }
         for (index, record) in self.iter().enumerate() {

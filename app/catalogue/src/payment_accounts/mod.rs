@@ -9,10 +9,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 pub use self::adoption::AccountConflict;
-use crate::{
-    AccountMode, AccountSettings, Catalogue, CatalogueAcceptance, CatalogueOutcome,
-    CatalogueRejection,
-};
+use crate::{AccountMode, AccountSettings, Catalogue, CatalogueAcceptance, CatalogueOutcome, CatalogueRejection};
 
 /// The value of `payments.gateway` for a shop without a payment provider. Such an account has no payments, so any other can replace it.
 pub const NO_PROVIDER: &str = "none";
@@ -85,8 +82,7 @@ impl PaymentAccounts {
     /// Whether two names in payments are known to denote the same account at a provider.
     pub fn are_same(&self, one: &str, other: &str) -> bool {
         let both = self.get(one).zip(self.get(other));
-        one == other
-            || both.is_some_and(|(one, other)| one.settings.is_same_account(&other.settings))
+        one == other || both.is_some_and(|(one, other)| one.settings.is_same_account(&other.settings))
     }
 }
 

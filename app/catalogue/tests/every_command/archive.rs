@@ -35,16 +35,8 @@ pub fn command(generator: &mut Generator, catalogue: &Catalogue) -> ArchiveComma
         let record = catalogue.event(event).expect("sealed events are live");
         generator.files.insert(event, (**record).clone());
         let (seal, contents) = (generator.near(seal), Box::new(contents(generator)));
-        let record = ArchiveCommand::Record {
-            event,
-            seal,
-            contents,
-        };
-        steps.extend([
-            record.clone(),
-            record,
-            ArchiveCommand::Cancel { event, seal },
-        ]);
+        let record = ArchiveCommand::Record { event, seal, contents };
+        steps.extend([record.clone(), record, ArchiveCommand::Cancel { event, seal }]);
     }
     for archived in archive.events() {
         let (event, seal) = (archived.event, generator.near(archived.seal));

@@ -7,10 +7,9 @@ use catalogue::blocks::NamedBlock;
 use catalogue::imported::ImportedPlaces;
 use catalogue::repairs::{FINDING_BYTES_MAX, Finding, ShardGeneration};
 use catalogue::{
-    CLOSING_BYTES_MAX, Catalogue, CatalogueCommand as Command, ChangeDetails, ClosedSum, Closing,
-    CorrectEvent, DRAFT_BYTES_MAX, DocumentFile, DocumentFormat, DocumentId, Draft, DraftId,
-    EventDetails, EventRecord, HOUSE_BYTES_MAX, House, KEY_BOUND_MS, KeyBinding, KeyId, KeyRecord,
-    KeyRole, Piece, Question, QuestionKind,
+    CLOSING_BYTES_MAX, Catalogue, CatalogueCommand as Command, ChangeDetails, ClosedSum, Closing, CorrectEvent,
+    DRAFT_BYTES_MAX, DocumentFile, DocumentFormat, DocumentId, Draft, DraftId, EventDetails, EventRecord,
+    HOUSE_BYTES_MAX, House, KEY_BOUND_MS, KeyBinding, KeyId, KeyRecord, KeyRole, Piece, Question, QuestionKind,
 };
 use cluster::members::{GroupPlacement, NodeRecord, NodeRole, NodeState};
 use ledger::events::{EventRules, Layout, Sale};
@@ -87,11 +86,7 @@ impl Generator {
 
     /// `usual`, or rarely one of `others`.
     pub fn mostly<T: Clone>(&mut self, usual: T, others: &[T]) -> T {
-        if self.rarely() {
-            self.pick(others)
-        } else {
-            usual
-        }
+        if self.rarely() { self.pick(others) } else { usual }
     }
 
     /// A version or revision: mostly the right one, else a neighbour or an extreme.
@@ -155,11 +150,7 @@ impl Generator {
             Kind::RegisterDocument => {
                 let (document, owner) = (DocumentId::of(&self.content()), self.house());
                 let file = self.file(catalogue, document);
-                Command::RegisterDocument {
-                    document,
-                    file,
-                    owner,
-                }
+                Command::RegisterDocument { document, file, owner }
             }
             Kind::MoveDocument => {
                 let document = self.document(catalogue).unwrap_or(DocumentId(0));
@@ -281,28 +272,16 @@ impl Generator {
                 }
             }
             Kind::RecordFindings => {
-                let event = catalogue
-                    .events()
-                    .next()
-                    .map_or(EventId(0), |it| it.plan.event);
+                let event = catalogue.events().next().map_or(EventId(0), |it| it.plan.event);
                 let section = SectionNo(self.below(3) as u16);
                 let numbered = SeatList::new(&[SeatNo(self.below(9) as u16)]).expect("one seat");
-                let block = |seats| {
-                    Some(Measure::Block {
-                        event,
-                        section,
-                        seats,
-                    })
-                };
+                let block = |seats| Some(Measure::Block { event, section, seats });
                 let others = [
                     None,
                     block(LegSeats::Standing(200)),
                     block(LegSeats::Numbered(numbered)),
                 ];
-                let measure = [
-                    others[self.below(3) as usize],
-                    Some(Measure::Pause { event }),
-                ][self.below(2) as usize];
+                let measure = [others[self.below(3) as usize], Some(Measure::Pause { event })][self.below(2) as usize];
                 let text = "x".repeat(self.mostly(3, &[1, 2, FINDING_BYTES_MAX + 1]));
                 let findings = vec![Finding { text, measure }];
                 Command::RecordFindings { findings }
@@ -437,9 +416,7 @@ impl Generator {
             details: EventDetails {
                 chart: self.document(catalogue),
                 picture: self.document(catalogue),
-                translations: Vec::from_iter(
-                    self.rarely().then(catalogue::TranslatedText::default),
-                ),
+                translations: Vec::from_iter(self.rarely().then(catalogue::TranslatedText::default)),
                 questions: Vec::from_iter(self.rarely().then(|| Question {
                     id: 1,
                     kind: QuestionKind::Text,
@@ -671,22 +648,14 @@ impl Generator {
     }
 
     /// The expected version, the replication and the groups of a placement with so many `added` shards.
-    fn placement(
-        &mut self,
-        catalogue: &Catalogue,
-        added: u32,
-    ) -> (u64, u8, Vec<(u32, GroupPlacement)>) {
+    fn placement(&mut self, catalogue: &Catalogue, added: u32) -> (u64, u8, Vec<(u32, GroupPlacement)>) {
         let registry = catalogue.registry();
         let replication: u8 = self.mostly(1, &[0, 2, 2, 3, u8::MAX]);
         let count = registry.placement().last_group().max(2) + 1 + added;
         let (extra, leader) = (self.rarely().then(|| self.node()), self.mostly(0, &[1, 2]));
         let numbers = 0..self.mostly(count, &[0, count - 1, count + 1]);
         let groups = numbers.map(|number| {
-            let mut voters: Vec<u64> = registry
-                .candidates(number)
-                .into_iter()
-                .chain(extra)
-                .collect();
+            let mut voters: Vec<u64> = registry.candidates(number).into_iter().chain(extra).collect();
             let first = self.below(voters.len().max(1) as u64);
             voters.rotate_left(first as usize);
             let group = GroupPlacement {

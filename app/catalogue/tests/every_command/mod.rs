@@ -16,8 +16,8 @@ use std::collections::BTreeSet;
 use catalogue::codec;
 use catalogue::version;
 use catalogue::{
-    Actor, AuditEntry, Capacity, Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueRejection,
-    KEYS_MAX, KeyId, SCANNERS_PER_MEMBER_MAX,
+    Actor, AuditEntry, Capacity, Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueRejection, KEYS_MAX, KeyId,
+    SCANNERS_PER_MEMBER_MAX,
 };
 use cluster::members::NODES_MAX;
 use generator::{Generator, Kind};
@@ -96,10 +96,7 @@ impl Drop for Step<'_> {
 )]
 fn every_command_in_every_combination_keeps_the_invariants() {
     let setting = |name| std::env::var(name).map_or(0, |text| text.parse().expect("a number"));
-    let (first, seconds): (u64, u64) = (
-        setting("USHER_PROPERTY_SEED"),
-        setting("USHER_PROPERTY_SECONDS"),
-    );
+    let (first, seconds): (u64, u64) = (setting("USHER_PROPERTY_SEED"), setting("USHER_PROPERTY_SECONDS"));
     let began = std::time::Instant::now();
     let (mut coverage, mut sequences) = (Coverage::default(), 0);
     while sequences < SEQUENCES_MIN || began.elapsed().as_secs() < seconds {
@@ -138,9 +135,7 @@ fn play(seed: u64, coverage: &mut Coverage) {
         _ => (4, count / 2),
     };
     let mut generator = Generator::new(seed);
-    let mut catalogue = Catalogue::default()
-        .at_version(version)
-        .with_capacity(CAPACITY);
+    let mut catalogue = Catalogue::default().at_version(version).with_capacity(CAPACITY);
     if is_full || generator.below(8) > 0 {
         let shards = CatalogueCommand::FixShards { shards: 2 };
         catalogue.apply(&shards).expect("a new cluster");
@@ -161,11 +156,7 @@ fn play(seed: u64, coverage: &mut Coverage) {
     let frequent = [(); 3].map(|()| generator.pick(kinds));
     let mut earlier: Vec<CatalogueCommand> = Vec::new();
     for number in 0..count {
-        let raise_to = if number >= raise_from {
-            version::NEWEST
-        } else {
-            version
-        };
+        let raise_to = if number >= raise_from { version::NEWEST } else { version };
         let kind = match generator.below(10) {
             _ if number == raise_from => Kind::RaiseVersion,
             0..3 => generator.pick(&frequent),
@@ -182,11 +173,7 @@ fn play(seed: u64, coverage: &mut Coverage) {
         }
         // A removal takes a placement, its start, a placement without the node, and its end.
         if seed % 8 == 2 && !is_full && generator.below(3) == 0 {
-            let steps = [
-                Kind::SetPlacement,
-                Kind::RemoveNode,
-                Kind::FinishNodeRemoval,
-            ];
+            let steps = [Kind::SetPlacement, Kind::RemoveNode, Kind::FinishNodeRemoval];
             let kind = generator.pick(&steps);
             command = generator.command(kind, &catalogue, raise_to);
         }
@@ -241,9 +228,7 @@ fn fill(catalogue: &mut Catalogue, generator: &mut Generator) {
 fn fill_scanners(catalogue: &mut Catalogue, generator: &mut Generator) {
     let event = loop {
         let command = generator.command(Kind::CreateEvent, catalogue, version::NEWEST);
-        if let (Ok(_), CatalogueCommand::CreateEvent(record)) =
-            (catalogue.apply(&command), &command)
-        {
+        if let (Ok(_), CatalogueCommand::CreateEvent(record)) = (catalogue.apply(&command), &command) {
             break record.plan.event;
         }
     };
@@ -276,8 +261,8 @@ fn apply_and_check(
     let answered = codec::decode_outcome(&codec::encode_outcome(&outcome));
     assert_eq!(answered.as_ref(), Ok(&outcome));
     // Version 4 drops an upload whose hash is wrong.
-    let drops_upload = before.version() < version::DOCUMENTS_SHARED
-        && outcome == Err(CatalogueRejection::DocumentInvalid);
+    let drops_upload =
+        before.version() < version::DOCUMENTS_SHARED && outcome == Err(CatalogueRejection::DocumentInvalid);
     if outcome.is_err() && !drops_upload {
         assert!(*catalogue == before, "{outcome:?} changed the state");
         // The state before the command has passed the other checks.
@@ -295,10 +280,7 @@ fn apply_and_check(
         tours::check(&before, catalogue, event);
     }
     let restored = codec::restore(&codec::save(catalogue)).expect("its own snapshot");
-    assert!(
-        restored.with_capacity(CAPACITY) == *catalogue,
-        "the snapshot differs"
-    );
+    assert!(restored.with_capacity(CAPACITY) == *catalogue, "the snapshot differs");
     outcome
 }
 

@@ -1,8 +1,6 @@
 //! Commands about subscriptions, and the rules for late reports.
 
-use catalogue::deliveries::{
-    Attempt, AttemptOutcome, FactNumber, FeedPosition, Message, Report, Retry,
-};
+use catalogue::deliveries::{Attempt, AttemptOutcome, FactNumber, FeedPosition, Message, Report, Retry};
 use catalogue::subscriptions::{
     Admin, NewSubscription, ReceiverUrl, Scheme, Settings, State, SubscriptionId, URL_BYTES_MAX,
 };
@@ -44,21 +42,17 @@ fn create(id: SubscriptionId, house: u128, settings: Settings, position: FeedPos
 
 pub fn command(generator: &mut Generator, kind: Kind, catalogue: &Catalogue) -> Command {
     let known: Vec<_> = catalogue.subscriptions().keys().copied().collect();
-    let subscription =
-        if known.is_empty() || kind == Kind::CreateSubscription || generator.below(8) == 0 {
-            SubscriptionId(generator.below(8).into())
-        } else {
-            generator.pick(&known)
-        };
+    let subscription = if known.is_empty() || kind == Kind::CreateSubscription || generator.below(8) == 0 {
+        SubscriptionId(generator.below(8).into())
+    } else {
+        generator.pick(&known)
+    };
     let revision = catalogue
         .subscriptions()
         .get(&subscription)
         .map_or(1, |known| known.revision);
     let revision = generator.near(revision);
-    let state = generator.mostly(
-        State::Enabled,
-        &[State::DisabledByMember, State::DisabledByReceiver],
-    );
+    let state = generator.mostly(State::Enabled, &[State::DisabledByMember, State::DisabledByReceiver]);
     let url_bytes = generator.pick(&[1, 2, 3, 4, URL_BYTES_MAX + 1]);
     let mut settings = settings(url_bytes, state);
     if url_bytes == 4 {
@@ -83,10 +77,7 @@ pub fn command(generator: &mut Generator, kind: Kind, catalogue: &Catalogue) -> 
             settings: Box::new(settings),
         },
         Kind::DeleteSubscription => Command::DeleteSubscription { subscription },
-        Kind::RecordWebhookReported => Command::RecordWebhookReported {
-            subscription,
-            revision,
-        },
+        Kind::RecordWebhookReported => Command::RecordWebhookReported { subscription, revision },
         Kind::RotateSecret => Command::RotateSecret {
             subscription,
             generation: id,
@@ -141,9 +132,7 @@ pub fn command(generator: &mut Generator, kind: Kind, catalogue: &Catalogue) -> 
                 attempts,
                 dequeued,
             };
-            Command::RecordDeliveries {
-                reports: vec![report],
-            }
+            Command::RecordDeliveries { reports: vec![report] }
         }
     }
 }
@@ -173,12 +162,7 @@ fn a_late_report_neither_rewinds_a_position_nor_undoes_a_replay() {
     };
     for (command, expected) in [
         (
-            create(
-                subscription,
-                1,
-                settings(1, State::Enabled),
-                position(&[1; 3]),
-            ),
+            create(subscription, 1, settings(1, State::Enabled), position(&[1; 3])),
             [1, 1, 1],
         ),
         (report(1, &[1, 9, 3]), [1, 9, 3]),

@@ -13,10 +13,7 @@ use super::generator::Generator;
 /// Begins a tour, changes one of its members, or adds one. `None` without events.
 pub fn command(generator: &mut Generator, catalogue: &Catalogue) -> Option<CatalogueCommand> {
     let events: Vec<_> = catalogue.events().collect();
-    let members = events
-        .iter()
-        .copied()
-        .filter(|it| it.plan.rules.tour.is_some());
+    let members = events.iter().copied().filter(|it| it.plan.rules.tour.is_some());
     let mut known: Vec<_> = members.collect();
     known.push(*events.first()?);
     let mut record = (**generator.pick(&known)).clone();
@@ -31,8 +28,7 @@ pub fn command(generator: &mut Generator, catalogue: &Catalogue) -> Option<Catal
     rules.opens_at = Timestamp(generator.below(3));
     rules.currency = generator.mostly(rules.currency, &[rules.currency, *b"CHF"]);
     let tour = rules.tour.get_or_insert(first);
-    tour.registrars
-        .extend(generator.mostly(None, &[Some(ShardId(2))]));
+    tour.registrars.extend(generator.mostly(None, &[Some(ShardId(2))]));
     if let Some(phase) = &mut tour.phase {
         phase.ends_at = generator.pick(&[Timestamp(5), Timestamp(9), NEVER]);
         phase.share_percent = generator.pick(&[None, Some(0), Some(30), Some(60), Some(u8::MAX)]);
@@ -86,9 +82,7 @@ pub fn check(before: &Catalogue, after: &Catalogue, event: EventId) {
     };
     assert!(after.version() >= version::TOURS);
     // Members on their way to the archive or back keep their rules, and so do those without a further version.
-    let is_settled = |it: &EventPlan| {
-        after.archive().status(it.event) == ArchiveStatus::Live && it.version < u64::MAX
-    };
+    let is_settled = |it: &EventPlan| after.archive().status(it.event) == ArchiveStatus::Live && it.version < u64::MAX;
     let members: Vec<_> = after.tour(record.plan.tour_id()).collect();
     let plans = || members.iter().map(|it| &it.plan);
     let phases = || plans().filter_map(|it| Some((&it.rules, it.rules.phase()?)));
@@ -97,23 +91,16 @@ pub fn check(before: &Catalogue, after: &Catalogue, event: EventId) {
             let awaited = members
                 .iter()
                 .filter(|it| !it.plan.rules.sale.is_over() || it.details.delays_general_sale);
-            let last = awaited
-                .filter_map(|it| Some(it.plan.rules.phase()?.ends_at))
-                .max();
+            let last = awaited.filter_map(|it| Some(it.plan.rules.phase()?.ends_at)).max();
             assert_eq!(rules.phases_until(), last.unwrap_or_default());
             continue;
         };
         let earlier = phases().filter(|(other, _)| other.opens_at <= rules.opens_at);
         let shares = earlier.map(|(_, it)| it.share_percent.map_or(0, u32::from));
-        let ceiling = own
-            .share_percent
-            .map_or(100, |_| shares.sum::<u32>().min(100));
+        let ceiling = own.share_percent.map_or(100, |_| shares.sum::<u32>().min(100));
         assert_eq!(u32::from(own.ceiling_percent), ceiling);
     }
-    if after.archive().generation() == 0
-        && after.archive().last_seal() == 0
-        && plans().all(is_settled)
-    {
+    if after.archive().generation() == 0 && after.archive().last_seal() == 0 && plans().all(is_settled) {
         let shared = members.iter().map(|it| {
             let rules = &it.plan.rules;
             let registrars = rules.tour.as_ref().map(|tour| &tour.registrars);

@@ -7,10 +7,7 @@ use catalogue::blobs::BlobId;
 use catalogue::codec::{restore, save};
 use catalogue::{Catalogue, CatalogueCommand, EventDetails, EventRecord, version};
 use ledger::office::OfficeWay;
-use ledger::{
-    BuyerId, Command, EventId, Ledger, Money, OrderId, ShardId, Stamp, TicketId, Timestamp,
-    examples,
-};
+use ledger::{BuyerId, Command, EventId, Ledger, Money, OrderId, ShardId, Stamp, TicketId, Timestamp, examples};
 
 pub fn record(event: u128) -> EventRecord {
     let section = examples::section(ShardId(1), examples::seated(2, 3), Money(501));
@@ -60,11 +57,7 @@ pub fn steps(event: u128, seal: u64) -> [CatalogueCommand; 4] {
     let ignores_caps = true;
     [
         ArchiveCommand::Begin { event },
-        ArchiveCommand::Record {
-            event,
-            seal,
-            contents,
-        },
+        ArchiveCommand::Record { event, seal, contents },
         ArchiveCommand::BeginRestore {
             event,
             seal,
@@ -90,11 +83,7 @@ pub fn parts() -> Vec<Bytes> {
         let (event, version) = (record.plan.event, record.plan.version);
         let shard = ShardId(1);
         commands.push(CatalogueCommand::CreateEvent(Box::new(record)));
-        commands.push(CatalogueCommand::RecordInstalled {
-            event,
-            shard,
-            version,
-        });
+        commands.push(CatalogueCommand::RecordInstalled { event, shard, version });
         commands.extend(steps(event.0, count).into_iter().take(count as usize));
     }
     for command in &commands {
@@ -115,15 +104,10 @@ pub fn file() -> Bytes {
         let outcome = ledger.apply(Stamp { at, entropy }, &command);
         outcome.expect("a valid command");
     }
-    let parts = ledger
-        .event_parts(record.plan.event)
-        .expect("it is installed");
+    let parts = ledger.event_parts(record.plan.event).expect("it is installed");
     let bytes = EventFile::encode(&record, 532, vec![parts]).expect("consistent parts");
     let file = EventFile::decode(bytes.clone()).expect("its own encoding");
-    assert_eq!(
-        (file.record, file.seal, file.slices.len()),
-        (record, 532, 1)
-    );
+    assert_eq!((file.record, file.seal, file.slices.len()), (record, 532, 1));
     bytes
 }
 

@@ -1,8 +1,8 @@
 //! Examples of events with each field that came with areas.
 
 use catalogue::{
-    AreaDetails, CatalogueCommand, Day, EventDetails, InvoiceFacts, InvoicedArea, Question,
-    QuestionKind, TaxRate, TicketType, Tier,
+    AreaDetails, CatalogueCommand, Day, EventDetails, InvoiceFacts, InvoicedArea, Question, QuestionKind, TaxRate,
+    TicketType, Tier,
 };
 use ledger::events::{AreaKind, Audience, Sale};
 use ledger::{EventId, SectionNo, Timestamp};

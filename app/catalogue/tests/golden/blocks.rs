@@ -4,9 +4,7 @@ use catalogue::blocks::NamedBlock;
 use catalogue::imported::ImportedPlaces;
 use catalogue::repairs::Finding;
 use catalogue::version::{IMPORTED_PLACES, NAMED_BLOCKS};
-use catalogue::{
-    Catalogue, CatalogueCommand, CatalogueRejection, ChangeDetails, CorrectEvent, EventDetails,
-};
+use catalogue::{Catalogue, CatalogueCommand, CatalogueRejection, ChangeDetails, CorrectEvent, EventDetails};
 use ledger::events::{Layout, Sale};
 use ledger::outcome::LegSeats;
 use ledger::repair::Measure;
@@ -90,8 +88,5 @@ fn a_named_seat_is_blocked_and_loses_its_name_if_a_lost_order_can_have_it() {
         rules: record.plan.rules.clone(),
         sections,
     }));
-    assert_eq!(
-        catalogue.apply(&correction),
-        Err(CatalogueRejection::EventInvalid)
-    );
+    assert_eq!(catalogue.apply(&correction), Err(CatalogueRejection::EventInvalid));
 }

@@ -1,15 +1,12 @@
 //! Examples of everything that the catalogue stores. All values differ, so that swapped fields are detected.
 
 use bytes::Bytes;
-use catalogue::codec::{
-    decode_audited, decode_outcome, encode_audited, encode_outcome, restore, save,
-};
+use catalogue::codec::{decode_audited, decode_outcome, encode_audited, encode_outcome, restore, save};
 use catalogue::{
-    Actor, AuditEntry, Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueOutcome,
-    CatalogueRejection, ChangeDetails, ClosedSum, Closing, CorrectEvent, DocumentId, DoorRules,
-    Draft, DraftId, EventDetails, EventRecord, Fee, House, InvoiceFacts, KeyBinding, KeyId,
-    KeyRecord, KeyRole, Piece, Question, QuestionKind, ReturnDeadline, ReviewRules, ReviewSign,
-    ReviewWeight, Seller, Tax, TaxRate, TicketType,
+    Actor, AuditEntry, Catalogue, CatalogueAcceptance, CatalogueCommand, CatalogueOutcome, CatalogueRejection,
+    ChangeDetails, ClosedSum, Closing, CorrectEvent, DocumentId, DoorRules, Draft, DraftId, EventDetails, EventRecord,
+    Fee, House, InvoiceFacts, KeyBinding, KeyId, KeyRecord, KeyRole, Piece, Question, QuestionKind, ReturnDeadline,
+    ReviewRules, ReviewSign, ReviewWeight, Seller, Tax, TaxRate, TicketType,
 };
 use cluster::members::{GroupPlacement, NodeRecord, NodeRole, NodeState};
 use ledger::events::{AfterSale, EventPlan, EventRules, Grid, Layout, Sale, SectionPlan};
@@ -77,10 +74,7 @@ fn details() -> EventDetails {
         seller: "Music Ltd".to_owned(),
         age_min: 16,
         refund_rules: "Until a week before".to_owned(),
-        ticket_types: vec![
-            ticket_type("Adults", false),
-            ticket_type("Companions", true),
-        ],
+        ticket_types: vec![ticket_type("Adults", false), ticket_type("Companions", true)],
         re_entry: false,
         no_single_seats: false,
         changing_codes: false,
@@ -272,15 +266,8 @@ fn entry(number: usize) -> Option<AuditEntry> {
         0 => return None,
         1 => Actor::Unproven,
         2 => Actor::Certificate { name, role },
-        3 => Actor::Key {
-            id: KEY,
-            name,
-            role,
-        },
-        4 => Actor::Person {
-            id: 0xa7 << 40,
-            role,
-        },
+        3 => Actor::Key { id: KEY, name, role },
+        4 => Actor::Person { id: 0xa7 << 40, role },
         _ => Actor::CommandLine,
     };
     Some(AuditEntry {
@@ -294,9 +281,7 @@ fn entry(number: usize) -> Option<AuditEntry> {
 
 fn audited() -> Vec<(Option<AuditEntry>, CatalogueCommand)> {
     let commands = commands().into_iter().enumerate();
-    commands
-        .map(|(number, command)| (entry(number), command))
-        .collect()
+    commands.map(|(number, command)| (entry(number), command)).collect()
 }
 
 /// An event with an end. It stands behind the others, so that their snapshot stays as it was.
@@ -523,10 +508,7 @@ fn save_review_rules() -> CatalogueCommand {
     let weight = |sign, points| ReviewWeight { sign, points };
     let rules = ReviewRules {
         threshold: 46,
-        weights: vec![
-            weight(ReviewSign::SharedCard, 47),
-            weight(ReviewSign::Regular, 48),
-        ],
+        weights: vec![weight(ReviewSign::SharedCard, 47), weight(ReviewSign::Regular, 48)],
     };
     CatalogueCommand::SaveHouse {
         house: HouseId(0xac << 10),
@@ -958,12 +940,7 @@ pub fn outcome_lines() -> Lines {
         Ok(CatalogueAcceptance::SettingsRecorded),
         Err(CatalogueRejection::SettingsInvalid),
     ];
-    lines(
-        "catalogue_outcomes",
-        outcomes,
-        encode_outcome,
-        decode_outcome,
-    )
+    lines("catalogue_outcomes", outcomes, encode_outcome, decode_outcome)
 }
 
 /// A catalogue after all commands, with parts of every kind.

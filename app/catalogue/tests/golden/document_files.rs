@@ -16,11 +16,7 @@ fn file(format: DocumentFormat) -> DocumentFile {
 
 pub fn register(document: u128, format: DocumentFormat, owner: u128) -> CatalogueCommand {
     let (document, file) = (DocumentId(document), file(format));
-    CatalogueCommand::RegisterDocument {
-        document,
-        file,
-        owner,
-    }
+    CatalogueCommand::RegisterDocument { document, file, owner }
 }
 
 pub fn commands() -> [CatalogueCommand; 5] {

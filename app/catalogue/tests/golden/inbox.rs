@@ -16,10 +16,7 @@ fn store(account: &str, id: u128) -> CatalogueCommand {
 
 pub fn commands() -> [CatalogueCommand; 2] {
     let (account, id) = ("eu".to_owned(), 600);
-    [
-        store(&account, id),
-        CatalogueCommand::RemoveInboxItem { account, id },
-    ]
+    [store(&account, id), CatalogueCommand::RemoveInboxItem { account, id }]
 }
 
 pub fn parts() -> Vec<Bytes> {

@@ -77,12 +77,7 @@ fn hex(bytes: &Bytes) -> String {
 fn everything_is_encoded_and_decoded_as_before() {
     for lines in all() {
         let golden = std::fs::read_to_string(lines.path()).expect("the file is in the repository");
-        assert_eq!(
-            golden.lines().count(),
-            lines.encoded.len(),
-            "{}",
-            lines.file
-        );
+        assert_eq!(golden.lines().count(), lines.encoded.len(), "{}", lines.file);
         for (golden, (about, bytes)) in golden.lines().zip(&lines.encoded) {
             assert_eq!(hex(bytes), golden, "{about}");
         }

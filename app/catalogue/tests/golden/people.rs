@@ -5,11 +5,10 @@ use catalogue::codec::{SystemCommand, decode_system_command, encode_people_comma
 use ledger::{BuyerId, EventId, OrderId, SectionNo, TicketId, Timestamp};
 use people::codec::{decode_outcome, encode_outcome, restore, save};
 use people::{
-    AccountPeriods, CodePriority, HouseId, HouseRole, Invitation, InvoiceAddress, LetterId,
-    LetterPart, LetterResult, NewSession, Note, PassNotice, Passkey, People, PeopleAcceptance,
-    PeopleCommand, PeopleOutcome, PeopleRejection, PrintedTicket, Reminder, Roles, SessionId,
-    SignInId, StaffRole, StandbyEnd, StandbyResult, StandbyRules, StandbyWish, WalletDeviceId,
-    WalletPass,
+    AccountPeriods, CodePriority, HouseId, HouseRole, Invitation, InvoiceAddress, LetterId, LetterPart, LetterResult,
+    NewSession, Note, PassNotice, Passkey, People, PeopleAcceptance, PeopleCommand, PeopleOutcome, PeopleRejection,
+    PrintedTicket, Reminder, Roles, SessionId, SignInId, StaffRole, StandbyEnd, StandbyResult, StandbyRules,
+    StandbyWish, WalletDeviceId, WalletPass,
 };
 
 use super::{Lines, lines};
@@ -134,9 +133,7 @@ fn commands() -> Vec<PeopleCommand> {
         },
         PeopleCommand::SetRoles {
             person: PERSON,
-            roles: Roles::default()
-                .with(StaffRole::Operator)
-                .with(StaffRole::Gate),
+            roles: Roles::default().with(StaffRole::Operator).with(StaffRole::Gate),
             profile: PROFILE,
         },
         PeopleCommand::StartSession {
@@ -160,9 +157,7 @@ fn commands() -> Vec<PeopleCommand> {
         PeopleCommand::EraseAgain {
             erased: vec![(BuyerId(4), NOW), (BuyerId(6), Timestamp(9))],
         },
-        PeopleCommand::EndSession {
-            session: SessionId(8),
-        },
+        PeopleCommand::EndSession { session: SessionId(8) },
         PeopleCommand::EndSessions { person: BuyerId(9) },
         PeopleCommand::FinishMails {
             numbers: vec![1 << 40, 300],
@@ -190,10 +185,7 @@ fn commands() -> Vec<PeopleCommand> {
             until: Timestamp(NOW.0 + 19),
         }),
         PeopleCommand::FinishLetters {
-            results: vec![
-                letter_result(BuyerId(17), true),
-                letter_result(BuyerId(18), false),
-            ],
+            results: vec![letter_result(BuyerId(17), true), letter_result(BuyerId(18), false)],
         },
         PeopleCommand::Invite(Box::new(Invitation {
             house: HouseId(14),
@@ -238,11 +230,7 @@ fn set_invoice_address(expected: Option<InvoiceAddress>) -> PeopleCommand {
 /// They stand behind the others as well. Afterwards, one person waits, and another one has an offer.
 fn standby() -> Vec<PeopleCommand> {
     let event = EventId(21);
-    let join = |person, wish| PeopleCommand::JoinStandby {
-        event,
-        person,
-        wish,
-    };
+    let join = |person, wish| PeopleCommand::JoinStandby { event, person, wish };
     let rules = StandbyRules {
         offer_ms: 22,
         closes_before_ms: 23,
@@ -685,9 +673,7 @@ pub fn snapshot_lines() -> Lines {
         agreed.apply(NOW, 7, &command).expect("a valid command");
     }
     parts.extend(save(&agreed));
-    agreed
-        .apply(NOW, 8, &pending_consent())
-        .expect("a valid command");
+    agreed.apply(NOW, 8, &pending_consent()).expect("a valid command");
     parts.extend(save(&agreed));
     assert_eq!(restore(&save(&agreed)), Ok(agreed));
     lines("people_snapshot", parts, Bytes::clone, |bytes| {

@@ -24,10 +24,7 @@ fn report(node: u64) -> CatalogueCommand {
 
 pub fn commands() -> [CatalogueCommand; 2] {
     let account = "opera".to_owned();
-    [
-        report(1),
-        CatalogueCommand::RecordAccountPayment { account },
-    ]
+    [report(1), CatalogueCommand::RecordAccountPayment { account }]
 }
 
 /// The report of the last node, and the adopted accounts.

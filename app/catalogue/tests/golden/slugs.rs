@@ -20,21 +20,14 @@ fn archive(event: u128) -> [CatalogueCommand; 2] {
     let [begin, mut store, ..] = steps(event, 1);
     if let CatalogueCommand::Archive(ArchiveCommand::Record { contents, .. }) = &mut store {
         let (production, tickets) = (ProductionId(541), 542);
-        contents.overview = Some(Overview {
-            production,
-            tickets,
-        });
+        contents.overview = Some(Overview { production, tickets });
     }
     [begin, store]
 }
 
 pub fn commands() -> [CatalogueCommand; 3] {
     let [_, store] = archive(540);
-    [
-        create(540, &["show", "gala"], false),
-        create(540, &[], true),
-        store,
-    ]
+    [create(540, &["show", "gala"], false), create(540, &[], true), store]
 }
 
 /// A catalogue whose only event is archived.

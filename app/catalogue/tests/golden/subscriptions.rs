@@ -2,12 +2,8 @@
 
 use bytes::Bytes;
 use catalogue::codec::{restore, save};
-use catalogue::deliveries::{
-    Attempt, AttemptOutcome, FactNumber, FeedPosition, Message, Report, Retry,
-};
-use catalogue::subscriptions::{
-    Admin, NewSubscription, ReceiverUrl, Scheme, Settings, State, SubscriptionId,
-};
+use catalogue::deliveries::{Attempt, AttemptOutcome, FactNumber, FeedPosition, Message, Report, Retry};
+use catalogue::subscriptions::{Admin, NewSubscription, ReceiverUrl, Scheme, Settings, State, SubscriptionId};
 use catalogue::{Catalogue, CatalogueCommand, version};
 use ledger::{BuyerId, EventId, ShardId, Timestamp};
 use people::HouseId;
@@ -94,9 +90,7 @@ pub fn commands() -> [CatalogueCommand; 7] {
             subscription,
             message: Message { id: 420, fact },
         },
-        CatalogueCommand::RecordDeliveries {
-            reports: vec![report],
-        },
+        CatalogueCommand::RecordDeliveries { reports: vec![report] },
         CatalogueCommand::DeleteSubscription { subscription },
     ]
 }

@@ -1,8 +1,6 @@
 //! Examples of phases with each kind of access.
 
-use catalogue::{
-    AccessFile, CatalogueCommand, DocumentFormat, DocumentId, ListKind, MemberCheck, PhaseAccess,
-};
+use catalogue::{AccessFile, CatalogueCommand, DocumentFormat, DocumentId, ListKind, MemberCheck, PhaseAccess};
 use ledger::events::{NEVER, Phase, Sale, Tour};
 use ledger::{EventId, ShardId, Timestamp};
 

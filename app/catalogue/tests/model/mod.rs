@@ -9,8 +9,8 @@ use catalogue::version::ROLES;
 use catalogue::{Catalogue, CatalogueCommand, CatalogueRejection};
 use cluster::members::{NodeRecord, NodeRole, NodeState, Registry};
 use cluster::plan::{
-    GroupObservation, GroupObservations, ReadinessLimits, ReplicaObservation, Step, apply_step,
-    balance, next_steps, with_shards,
+    GroupObservation, GroupObservations, ReadinessLimits, ReplicaObservation, Step, apply_step, balance, next_steps,
+    with_shards,
 };
 use proptest::prelude::*;
 
@@ -137,18 +137,16 @@ impl ModelCluster {
                 !registry.removed().contains(node),
                 "a removed node is not registered again",
             ),
-            Step::SetPlacement { groups, .. } => require(
-                groups.len() == self.groups.len(),
-                "a placement contains every group",
-            ),
+            Step::SetPlacement { groups, .. } => {
+                require(groups.len() == self.groups.len(), "a placement contains every group")
+            }
             Step::ReleaseReplica { group, node } => require(
                 !self.group(*group).replicas.contains_key(node),
                 "only a replica that has left its group is closed",
             ),
-            Step::FinishNewShards { shards } => require(
-                usize::from(*shards) + 1 == self.groups.len(),
-                "all added shards exist",
-            ),
+            Step::FinishNewShards { shards } => {
+                require(usize::from(*shards) + 1 == self.groups.len(), "all added shards exist")
+            }
             Step::AddLearner { group, node, .. } => {
                 let state = registry.state(*node);
                 require(has_quorum(group), "the group has a quorum")?;
@@ -162,10 +160,7 @@ impl ModelCluster {
                 require(actual.configs.len() == 1, "one change at a time")?;
                 require(!voters.is_empty(), "a group has voters")?;
                 require(has_quorum(group), "the old voters have a majority")?;
-                require(
-                    self.has_majority(*group, voters),
-                    "the new voters have a majority",
-                )?;
+                require(self.has_majority(*group, voters), "the new voters have a majority")?;
                 let mut added = voters.difference(&actual.configs[0]);
                 require(
                     added.all(|node| self.is_ready(*group, *node)),
@@ -201,14 +196,10 @@ impl ModelCluster {
                     let shard = shard.as_ref().unwrap();
                     shard.replicas.contains_key(node)
                 });
-                require(
-                    *group != 0 || !in_a_shard,
-                    "a node leaves the system group last",
-                )?;
+                require(*group != 0 || !in_a_shard, "a node leaves the system group last")?;
                 let state = registry.state(*node);
                 require(
-                    matches!(state, None | Some(NodeState::Leaving))
-                        || (*group != 0 && registry.is_shard_node(*node)),
+                    matches!(state, None | Some(NodeState::Leaving)) || (*group != 0 && registry.is_shard_node(*node)),
                     "a core node that stays keeps its replicas",
                 )
             }
@@ -226,13 +217,7 @@ impl ModelCluster {
 
     pub fn apply(&mut self, step: &Step, interrupted: bool) {
         let command = match step.clone() {
-            Step::RegisterNode { node, peer } => Some(add(
-                node,
-                peer,
-                String::new(),
-                NodeRole::Core,
-                self.shards(),
-            )),
+            Step::RegisterNode { node, peer } => Some(add(node, peer, String::new(), NodeRole::Core, self.shards())),
             Step::SetPlacement {
                 expected,
                 replication,
@@ -298,13 +283,7 @@ impl ModelCluster {
                 }
             }
             Action::Add(node, zone_number, role) => {
-                self.request(add(
-                    node,
-                    peer(node),
-                    zone(zone_number),
-                    role,
-                    self.shards(),
-                ));
+                self.request(add(node, peer(node), zone(zone_number), role, self.shards()));
             }
             Action::AddShard => self.add_shard(),
             Action::Drain(node) => self.request(CatalogueCommand::DrainNode { node }),

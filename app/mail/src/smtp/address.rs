@@ -107,9 +107,7 @@ pub(super) fn sender(text: &str) -> Result<Mailbox, String> {
         None => ("", text),
     };
     let name = name.trim();
-    let unquoted = name
-        .strip_prefix('"')
-        .and_then(|name| name.strip_suffix('"'));
+    let unquoted = name.strip_prefix('"').and_then(|name| name.strip_suffix('"'));
     let name = match unquoted {
         Some(quoted) => quoted.replace("\\\"", "\"").replace("\\\\", "\\"),
         None => name.to_owned(),
@@ -123,9 +121,7 @@ pub(super) fn sender(text: &str) -> Result<Mailbox, String> {
 
 /// An address whose domain is in ASCII (RFC 5891), because most mail servers accept no other.
 pub(super) fn mailbox(text: &str) -> Result<Address, String> {
-    let parsed: Address = text
-        .parse()
-        .map_err(|error| format!("is no mail address: {error}"))?;
+    let parsed: Address = text.parse().map_err(|error| format!("is no mail address: {error}"))?;
     let domain = if parsed.domain().starts_with('[') {
         parsed.domain().to_owned()
     } else {
@@ -219,24 +215,12 @@ mod tests {
                 "smtp://127.0.0.1:2500",
                 ("127.0.0.1", 2500, Encryption::ForLogin, None, None),
             ),
-            (
-                "smtp://[::1]:25",
-                ("::1", 25, Encryption::ForLogin, None, None),
-            ),
+            ("smtp://[::1]:25", ("::1", 25, Encryption::ForLogin, None, None)),
             (
                 "smtps://post.bücher.example",
-                (
-                    "post.xn--bcher-kva.example",
-                    465,
-                    Encryption::Immediate,
-                    None,
-                    None,
-                ),
+                ("post.xn--bcher-kva.example", 465, Encryption::Immediate, None, None),
             ),
-            (
-                "smtp://localhost",
-                ("localhost", 25, Encryption::ForLogin, None, None),
-            ),
+            ("smtp://localhost", ("localhost", 25, Encryption::ForLogin, None, None)),
         ];
         for (text, expected) in cases {
             let read = ServerAddress::parse(text).unwrap_or_else(|why| panic!("{text}: {why}"));
@@ -287,11 +271,7 @@ mod tests {
             ),
         ] {
             let read = sender(text).unwrap_or_else(|why| panic!("{text}: {why}"));
-            assert_eq!(
-                (read.name.as_deref(), read.email.as_ref()),
-                (name, address),
-                "{text}"
-            );
+            assert_eq!((read.name.as_deref(), read.email.as_ref()), (name, address), "{text}");
         }
         for text in ["", "tickets", "Old Theatre", "A\nB <a@b.example>", "a@b >"] {
             assert!(sender(text).is_err(), "{text:?}");

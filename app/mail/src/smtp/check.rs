@@ -64,12 +64,7 @@ impl Smtp {
     }
 
     /// Sends a mail step by step, and reports each. Stops at a step without which the next one is impossible.
-    pub async fn check(
-        &self,
-        id: &str,
-        message: &Message,
-        report: &mut (dyn FnMut(Finding) + Send),
-    ) {
+    pub async fn check(&self, id: &str, message: &Message, report: &mut (dyn FnMut(Finding) + Send)) {
         if let Err(why) = address::mailbox(&message.to) {
             let text = format!("{} {why}", message.to);
             return report(Finding::failed("recipient", text, "name another recipient"));
@@ -159,9 +154,7 @@ impl Smtp {
             }
         }
         let remedy = match self.server.address.port {
-            25 => {
-                "many hosting companies block port 25: use port 587 or 2525, as in smtp://user@host:587?tls=required"
-            }
+            25 => "many hosting companies block port 25: use port 587 or 2525, as in smtp://user@host:587?tls=required",
             _ => "check the port in mail.smtp, and whether a firewall blocks it",
         };
         Finding::failed("connection", why, remedy)
@@ -170,10 +163,7 @@ impl Smtp {
     fn encryption(&self, session: &Session, addresses: &[SocketAddr]) -> Finding {
         let host = &self.server.address.host;
         if session.is_encrypted() {
-            return Finding::fine(
-                "encryption",
-                format!("TLS, with a valid certificate of {host}"),
-            );
+            return Finding::fine("encryption", format!("TLS, with a valid certificate of {host}"));
         }
         let finding = Finding::fine("encryption", "none");
         let is_here = |address: &SocketAddr| address.ip().is_loopback();
@@ -198,10 +188,7 @@ impl Smtp {
         };
         let accepted = session.log_in(login).await;
         accepted.map_err(|failure| self.failed("login", &failure))?;
-        Ok(Finding::fine(
-            "login",
-            format!("accepted for {}", login.user),
-        ))
+        Ok(Finding::fine("login", format!("accepted for {}", login.user)))
     }
 
     async fn delivery(&self, session: &mut Session, id: &str, message: &Message) -> Finding {
@@ -253,9 +240,7 @@ impl Smtp {
             Step::Connect if server.address.encryption == Encryption::Immediate => {
                 "smtps:// is for port 465. For ports 587, 25 and 2525 use smtp://user@host:587?tls=required"
             }
-            Step::Connect => {
-                "the server does not greet: check the port in mail.smtp (465 needs smtps://)"
-            }
+            Step::Connect => "the server does not greet: check the port in mail.smtp (465 needs smtps://)",
             Step::StartTls => {
                 "the server offers no encryption at this port: use smtps:// and port 465, or add ?tls=none in a network that you trust"
             }
@@ -274,9 +259,7 @@ impl Smtp {
             _ if matches!(failure.code(), Some(530 | 535 | 538)) => {
                 "the server wants a login: put the user into mail.smtp and set mail.password_file"
             }
-            Step::Sender => {
-                "the account may not send as mail.from: verify the address or its domain at the provider"
-            }
+            Step::Sender => "the account may not send as mail.from: verify the address or its domain at the provider",
             Step::Recipient | Step::Content => {
                 "if the reply is not about the recipient: verify the domain of mail.from at the provider, and check the account's \
                  limits and whether it may send to everybody"

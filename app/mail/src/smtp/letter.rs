@@ -11,12 +11,7 @@ use crate::{Attachment, Message};
 ///
 /// # Errors
 /// Why it cannot be written.
-pub(super) fn write(
-    id: &str,
-    from: &Mailbox,
-    to: &Address,
-    message: &Message,
-) -> Result<Vec<u8>, String> {
+pub(super) fn write(id: &str, from: &Mailbox, to: &Address, message: &Message) -> Result<Vec<u8>, String> {
     let id = format!("<{id}@{}>", from.email.domain());
     if !id.bytes().all(|byte| byte.is_ascii_graphic()) {
         return Err("its id has letters that a Message-ID must not have".to_owned());
@@ -49,8 +44,7 @@ pub(super) fn write(
 fn parts(message: &Message) -> MultiPart {
     let part = |attachment: &Attachment| {
         let kind = attachment.content_type.parse();
-        let kind =
-            kind.unwrap_or(ContentType::parse("application/octet-stream").expect("it is a type"));
+        let kind = kind.unwrap_or(ContentType::parse("application/octet-stream").expect("it is a type"));
         let content = attachment.content.clone();
         match &attachment.content_id {
             Some(id) => lettre::message::Attachment::new_inline(id.clone()).body(content, kind),

@@ -134,9 +134,7 @@ impl Smtp {
             let ca = Certificate::from_pem(ca).map_err(|error| ("mail.ca", error.to_string()))?;
             tls = tls.add_root_certificate(ca);
         }
-        let tls = tls
-            .build()
-            .map_err(|error| ("mail.ca", error.to_string()))?;
+        let tls = tls.build().map_err(|error| ("mail.ca", error.to_string()))?;
         let server = Server {
             address,
             login,
@@ -175,9 +173,7 @@ impl Smtp {
         let is_plain = is_ascii(&to) && content.is_ascii();
         let adds_parameters = !is_plain && is_ascii(&self.from.email);
         match verdict::verdict(&failure, &message.to) {
-            MailAnswer::Later { obstacle, reason }
-                if failure.step == Step::Sender && adds_parameters =>
-            {
+            MailAnswer::Later { obstacle, reason } if failure.step == Step::Sender && adds_parameters => {
                 MailAnswer::Refused { obstacle, reason }
             }
             answer => answer,
@@ -248,9 +244,7 @@ impl MailTransport for Smtp {
                 MailAnswer::Later {
                     obstacle,
                     reason: reply,
-                } if is_permanent || obstacle != Obstacle::Connection => {
-                    Some(Err(Refusal { obstacle, reply }))
-                }
+                } if is_permanent || obstacle != Obstacle::Connection => Some(Err(Refusal { obstacle, reply })),
                 _ => None,
             }
         })

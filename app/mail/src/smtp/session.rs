@@ -116,12 +116,9 @@ impl Failure {
     /// The enhanced code with which the text begins (RFC 3463), as in `5.1.1`.
     pub(super) fn enhanced(&self) -> Option<&str> {
         let word = self.text.split_whitespace().next()?;
-        let is_number = |part: &str| {
-            (1..=3).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_digit())
-        };
+        let is_number = |part: &str| (1..=3).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_digit());
         let parts: Vec<&str> = word.split('.').collect();
-        (self.code().is_some() && parts.len() == 3 && parts.iter().all(|part| is_number(part)))
-            .then_some(word)
+        (self.code().is_some() && parts.len() == 3 && parts.iter().all(|part| is_number(part))).then_some(word)
     }
 }
 
@@ -154,9 +151,7 @@ impl Login {
         let read = |path: &PathBuf| {
             let text = std::fs::read_to_string(path);
             let text = text.map(|text| text.trim().to_owned());
-            text.map_err(|error| {
-                Failure::impossible(Step::Login, format!("{}: {error}", path.display()))
-            })
+            text.map_err(|error| Failure::impossible(Step::Login, format!("{}: {error}", path.display())))
         };
         let (secret, mechanisms): (String, &[Mechanism]) = match &self.secret {
             Secret::Password(password) => (password.clone(), &[Mechanism::Plain, Mechanism::Login]),
@@ -186,26 +181,15 @@ impl Server {
     /// Connects and encrypts.
     pub(super) async fn connect(&self) -> Result<Session, Failure> {
         let ServerAddress {
-            host,
-            port,
-            encryption,
-            ..
+            host, port, encryption, ..
         } = &self.address;
         let hello = ClientId::Domain(self.hello_name.clone());
         let tls = (*encryption == Encryption::Immediate).then(|| self.tls.clone());
         let patience = self.patience;
-        let connecting = AsyncSmtpConnection::connect_tokio1(
-            (host.as_str(), *port),
-            Some(patience.connect),
-            &hello,
-            tls,
-            None,
-        );
+        let connecting =
+            AsyncSmtpConnection::connect_tokio1((host.as_str(), *port), Some(patience.connect), &hello, tls, None);
         let connection = within(patience.greet, Step::Connect, connecting).await?;
-        let mut session = Session {
-            connection,
-            patience,
-        };
+        let mut session = Session { connection, patience };
         let needs_tls = match encryption {
             Encryption::Immediate => false,
             Encryption::Required => true,
@@ -266,11 +250,7 @@ impl Session {
         Ok(())
     }
 
-    async fn command(
-        &mut self,
-        step: Step,
-        command: impl fmt::Display,
-    ) -> Result<Response, Failure> {
+    async fn command(&mut self, step: Step, command: impl fmt::Display) -> Result<Response, Failure> {
         let answer = self.connection.command(command);
         within(self.patience.reply, step, answer).await
     }
@@ -289,13 +269,8 @@ impl Session {
         if !is_ascii(from) || !is_ascii(to) {
             let server = self.connection.server_info();
             if !server.supports_feature(Extension::SmtpUtfEight) {
-                let text =
-                    "the mail server does not support letters such as ü before the @ (SMTPUTF8)";
-                let step = if is_ascii(from) {
-                    Step::Recipient
-                } else {
-                    Step::Sender
-                };
+                let text = "the mail server does not support letters such as ü before the @ (SMTPUTF8)";
+                let step = if is_ascii(from) { Step::Recipient } else { Step::Sender };
                 return Err(Failure::impossible(step, text));
             }
             parameters.push(MailParameter::SmtpUtfEight);
@@ -310,9 +285,7 @@ impl Session {
         within(recipient_wait, Step::Recipient, recipient).await?;
         self.command(Step::Content, Data).await?;
         let accepted = self.connection.message(content);
-        within(self.patience.accept, Step::Content, accepted)
-            .await
-            .map(drop)
+        within(self.patience.accept, Step::Content, accepted).await.map(drop)
     }
 
     /// Abandons a mail that was refused. Returns whether the session can be used for the next one.

@@ -76,8 +76,7 @@ fn obstacle(failure: &Failure) -> Obstacle {
 
 /// Whether the server has no time, or limits connections or mails per second.
 fn is_too_fast(code: u16, subject: &str) -> bool {
-    matches!(code, 421 | 432 | 454)
-        || (code < 500 && (subject.starts_with("3.") || subject.starts_with("4.")))
+    matches!(code, 421 | 432 | 454) || (code < 500 && (subject.starts_with("3.") || subject.starts_with("4.")))
 }
 
 fn is_about_mailbox(subject: &str) -> bool {
@@ -143,10 +142,7 @@ mod tests {
             (Step::Content, 550, "5.1.1 <ann@example.org>: user unknown"),
         ] {
             let answer = after(step, code, text);
-            assert!(
-                matches!(answer, MailAnswer::Undeliverable { .. }),
-                "{text}: {answer:?}"
-            );
+            assert!(matches!(answer, MailAnswer::Undeliverable { .. }), "{text}: {answer:?}");
         }
     }
 
@@ -167,30 +163,15 @@ mod tests {
                 "5.5.4 HELO/EHLO argument invalid, closing connection.",
                 Connection,
             ),
-            (
-                Step::Login,
-                535,
-                "5.7.8 Username and Password not accepted.",
-                Login,
-            ),
-            (
-                Step::Login,
-                534,
-                "5.7.9 Application-specific password required.",
-                Login,
-            ),
+            (Step::Login, 535, "5.7.8 Username and Password not accepted.", Login),
+            (Step::Login, 534, "5.7.9 Application-specific password required.", Login),
             (
                 Step::Login,
                 454,
                 "4.7.0 Cannot authenticate due to temporary system problem.",
                 Login,
             ),
-            (
-                Step::Sender,
-                530,
-                "5.7.0 Must issue a STARTTLS command first.",
-                Login,
-            ),
+            (Step::Sender, 530, "5.7.0 Must issue a STARTTLS command first.", Login),
             (
                 Step::Sender,
                 553,
@@ -253,12 +234,7 @@ mod tests {
                 "5.1.90 Your message can't be sent because you've reached your daily limit",
                 Refused,
             ),
-            (
-                Step::Recipient,
-                550,
-                "5.1.8 Access denied, bad outbound sender",
-                Sender,
-            ),
+            (Step::Recipient, 550, "5.1.8 Access denied, bad outbound sender", Sender),
             (
                 Step::Content,
                 554,
@@ -272,12 +248,7 @@ mod tests {
                 Connection,
             ),
             // Amazon SES.
-            (
-                Step::Login,
-                535,
-                "Authentication Credentials Invalid",
-                Login,
-            ),
+            (Step::Login, 535, "Authentication Credentials Invalid", Login),
             (
                 Step::Content,
                 454,
@@ -338,17 +309,11 @@ mod tests {
                 Recipient,
             ),
             (Step::Recipient, 452, "4.2.2 Mailbox full", Recipient),
-            (
-                Step::Recipient,
-                450,
-                "Greylisted, please come back later",
-                Recipient,
-            ),
+            (Step::Recipient, 450, "Greylisted, please come back later", Recipient),
         ] {
             let knows_recipient = matches!(step, Step::Recipient | Step::Content);
             match (after(step, code, text), knows_recipient) {
-                (MailAnswer::Later { obstacle, .. }, false)
-                | (MailAnswer::Refused { obstacle, .. }, true) => {
+                (MailAnswer::Later { obstacle, .. }, false) | (MailAnswer::Refused { obstacle, .. }, true) => {
                     assert_eq!(obstacle, expected, "{text}");
                 }
                 (answer, _) => panic!("{text}: {answer:?}"),

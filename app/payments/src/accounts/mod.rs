@@ -79,11 +79,7 @@ impl Accounts {
     /// Builds the set of a node's payment accounts from the default account and the `named` accounts. `fallback` is the name of the account
     /// that stands in for the default account. The caller must have checked that account names are unique, and that every account named as
     /// a fallback exists.
-    pub fn new(
-        default: Arc<dyn PaymentGateway>,
-        fallback: Option<String>,
-        mut named: Vec<NamedAccount>,
-    ) -> Self {
+    pub fn new(default: Arc<dyn PaymentGateway>, fallback: Option<String>, mut named: Vec<NamedAccount>) -> Self {
         named.sort_by(|one, other| one.name.cmp(&other.name));
         let houses: &[Option<u128>] = if named.iter().any(|it| it.houses.contains(&None)) {
             &[]
@@ -206,16 +202,9 @@ impl Accounts {
     pub fn check_none_is_missing(&self, ledger: &Ledger) -> Result<(), String> {
         self.check_no_conflict()?;
         let recorded = self.view().recorded.clone();
-        let mut used = recorded
-            .iter()
-            .filter(|it| recorded.may_have_been_used(&it.name));
-        if let Some(account) =
-            used.find(|it| !self.is_removed(&it.name) && self.get(&it.name).is_none())
-        {
-            return Err(format!(
-                "this node cannot use the account `{}` yet",
-                account.name
-            ));
+        let mut used = recorded.iter().filter(|it| recorded.may_have_been_used(&it.name));
+        if let Some(account) = used.find(|it| !self.is_removed(&it.name) && self.get(&it.name).is_none()) {
+            return Err(format!("this node cannot use the account `{}` yet", account.name));
         }
         let attempts = ledger.attempts_after(None, usize::MAX).into_iter();
         let mut names = attempts.map(|(_, it)| it.provider_account());
@@ -239,11 +228,7 @@ impl Accounts {
     /// Whether the operator has listed a payment account in `payments.removed_accounts`. `name` is the account's name in stored payments.
     /// If the account was renamed, the setting may list either its old or its new name.
     pub fn is_removed(&self, name: &str) -> bool {
-        let is_recorded = self
-            .view()
-            .recorded
-            .get(name)
-            .is_some_and(|it| it.is_removed);
+        let is_recorded = self.view().recorded.get(name).is_some_and(|it| it.is_removed);
         is_recorded || self.removed.iter().any(|it| it == name)
     }
 

@@ -9,10 +9,9 @@ use ledger::Timestamp;
 use ledger::payments::PaymentRef;
 
 use crate::{
-    AccountMode, Checkout, Dispute, DisputeNotice, FailurePage, Finding, GatewayAnswer,
-    GatewayTerms, KeyCheck, LookUp, NotPayable, Notice, NoticeError, NoticeRequest, Offer,
-    PaymentCall, PaymentGateway, PaymentOrigin, PaymentPage, PaymentReading, ProviderRefund,
-    Purchase, RegisteredWebhook, Replace, WebhookError,
+    AccountMode, Checkout, Dispute, DisputeNotice, FailurePage, Finding, GatewayAnswer, GatewayTerms, KeyCheck, LookUp,
+    NotPayable, Notice, NoticeError, NoticeRequest, Offer, PaymentCall, PaymentGateway, PaymentOrigin, PaymentPage,
+    PaymentReading, ProviderRefund, Purchase, RegisteredWebhook, Replace, WebhookError,
 };
 
 pub(super) struct Named {
@@ -110,11 +109,7 @@ impl PaymentGateway for Named {
         self.inner.bind(method, purchase)
     }
 
-    fn read_proof<'a>(
-        &'a self,
-        reference: &'a str,
-        proof: &'a str,
-    ) -> BoxFuture<'a, Option<String>> {
+    fn read_proof<'a>(&'a self, reference: &'a str, proof: &'a str) -> BoxFuture<'a, Option<String>> {
         self.inner.read_proof(PaymentRef::id_in(reference), proof)
     }
 
@@ -145,17 +140,11 @@ impl PaymentGateway for Named {
         .boxed()
     }
 
-    fn origin_of<'a>(
-        &'a self,
-        reference: &'a str,
-    ) -> BoxFuture<'a, Result<Option<PaymentOrigin>, String>> {
+    fn origin_of<'a>(&'a self, reference: &'a str) -> BoxFuture<'a, Result<Option<PaymentOrigin>, String>> {
         self.inner.origin_of(PaymentRef::id_in(reference))
     }
 
-    fn current_dispute<'a>(
-        &'a self,
-        notice: &'a DisputeNotice,
-    ) -> BoxFuture<'a, Result<Dispute, String>> {
+    fn current_dispute<'a>(&'a self, notice: &'a DisputeNotice) -> BoxFuture<'a, Result<Dispute, String>> {
         async move {
             let mut own = notice.clone();
             own.reference = notice.reference.id().into();
@@ -167,11 +156,7 @@ impl PaymentGateway for Named {
         .boxed()
     }
 
-    fn read_payment<'a>(
-        &'a self,
-        order: &'a str,
-        reference: &'a str,
-    ) -> BoxFuture<'a, Result<PaymentReading, String>> {
+    fn read_payment<'a>(&'a self, order: &'a str, reference: &'a str) -> BoxFuture<'a, Result<PaymentReading, String>> {
         async move {
             let id = PaymentRef::id_in(reference);
             let mut reading = self.inner.read_payment(order, id).await?;
@@ -202,11 +187,7 @@ impl PaymentGateway for Named {
         Ok(notices)
     }
 
-    fn list<'a>(
-        &'a self,
-        since: Timestamp,
-        after: Option<&'a str>,
-    ) -> BoxFuture<'a, Result<PaymentPage, String>> {
+    fn list<'a>(&'a self, since: Timestamp, after: Option<&'a str>) -> BoxFuture<'a, Result<PaymentPage, String>> {
         async move {
             let mut page = self.inner.list(since, after).await?;
             for payment in &mut page.payments {
@@ -220,10 +201,7 @@ impl PaymentGateway for Named {
         .boxed()
     }
 
-    fn list_failed_refunds<'a>(
-        &'a self,
-        after: Option<&'a str>,
-    ) -> BoxFuture<'a, Result<FailurePage, String>> {
+    fn list_failed_refunds<'a>(&'a self, after: Option<&'a str>) -> BoxFuture<'a, Result<FailurePage, String>> {
         async move {
             let mut page = self.inner.list_failed_refunds(after).await?;
             for payment in &mut page.payments {
@@ -234,18 +212,11 @@ impl PaymentGateway for Named {
         .boxed()
     }
 
-    fn check<'a>(
-        &'a self,
-        currencies: &'a [String],
-        now: Timestamp,
-    ) -> BoxFuture<'a, Vec<Finding>> {
+    fn check<'a>(&'a self, currencies: &'a [String], now: Timestamp) -> BoxFuture<'a, Vec<Finding>> {
         self.inner.check(currencies, now)
     }
 
-    fn register_webhook(
-        &self,
-        replace: Replace,
-    ) -> BoxFuture<'_, Result<RegisteredWebhook, WebhookError>> {
+    fn register_webhook(&self, replace: Replace) -> BoxFuture<'_, Result<RegisteredWebhook, WebhookError>> {
         self.inner.register_webhook(replace)
     }
 

@@ -42,9 +42,10 @@ impl View {
         let mut indexes: BTreeMap<String, usize> = usable.collect();
         // An account has two records if it was renamed while no node could read its id.
         for record in recorded.iter() {
-            if let Some(index) = own.iter().position(|it| {
-                it.is_same_account(&record.settings) && !it.mode.contradicts(record.settings.mode)
-            }) {
+            if let Some(index) = own
+                .iter()
+                .position(|it| it.is_same_account(&record.settings) && !it.mode.contradicts(record.settings.mode))
+            {
                 indexes.entry(record.name.clone()).or_insert(index);
             }
         }

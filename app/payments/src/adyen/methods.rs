@@ -14,15 +14,7 @@ const CAPTURED_BY_CALL: [&str; 7] = [
     "vipps",
 ];
 /// Adyen's payment methods that take the money as soon as the buyer confirms the payment, without a separate capture.
-const CAPTURED_AT_ONCE: [&str; 7] = [
-    "ideal",
-    "bcmc",
-    "bcmc_mobile",
-    "eps",
-    "blik",
-    "mbway",
-    "swish",
-];
+const CAPTURED_AT_ONCE: [&str; 7] = ["ideal", "bcmc", "bcmc_mobile", "eps", "blik", "mbway", "swish"];
 
 /// Returns the payment methods that the setting `payments.methods` selects.
 pub(super) fn chosen(names: Option<&[String]>) -> Result<Vec<&'static str>, SettingError> {

@@ -48,9 +48,8 @@ pub(crate) use self::client::PROVIDER;
 use self::merchant_reference::MerchantReference;
 use crate::refund_failure::reason_of_text;
 use crate::{
-    Checkout, Finding, GatewayAnswer, GatewayTerms, LookUp, NotPayable, Notice, NoticeError,
-    NoticeRequest, Offer, PaymentCall, PaymentGateway, PaymentPage, ProviderRefund,
-    ProviderSettings, Purchase, SettingError,
+    Checkout, Finding, GatewayAnswer, GatewayTerms, LookUp, NotPayable, Notice, NoticeError, NoticeRequest, Offer,
+    PaymentCall, PaymentGateway, PaymentPage, ProviderRefund, ProviderSettings, Purchase, SettingError,
 };
 
 const NAME: &str = "adyen";
@@ -183,29 +182,17 @@ impl Adyen {
         let body: Value = serde_json::from_slice(&body).unwrap_or(Value::Null);
         if matches!(status, 401 | 403 | 404) {
             let (reason, account) = (body["message"].as_str(), &*self.merchant_account);
-            tracing::error!(
-                status,
-                reason,
-                account,
-                "adyen does not accept a call of this node"
-            );
+            tracing::error!(status, reason, account, "adyen does not accept a call of this node");
         }
         Some((status, body))
     }
 
     /// Asks Adyen to capture a payment, to refund an amount, or to reverse (cancel or fully refund) the payment. Returns the outcome and,
     /// if Adyen has accepted the request, Adyen's id for it.
-    async fn modify(
-        &self,
-        step: PaymentStep,
-        call: &PaymentCall,
-    ) -> (GatewayAnswer, Option<String>) {
+    async fn modify(&self, step: PaymentStep, call: &PaymentCall) -> (GatewayAnswer, Option<String>) {
         let reference = MerchantReference::of(call).filter(|_| is_plain(&call.reference));
         let Some(reference) = reference else {
-            tracing::error!(
-                order = call.order,
-                "a payment's id or key is not one of adyen"
-            );
+            tracing::error!(order = call.order, "a payment's id or key is not one of adyen");
             return (GatewayAnswer::Unknown, None);
         };
         let mut body = json!({"merchantAccount": self.merchant_account, "reference": reference});
@@ -267,11 +254,7 @@ impl PaymentGateway for Adyen {
         self.open_session(call).boxed()
     }
 
-    fn read_proof<'a>(
-        &'a self,
-        reference: &'a str,
-        proof: &'a str,
-    ) -> BoxFuture<'a, Option<String>> {
+    fn read_proof<'a>(&'a self, reference: &'a str, proof: &'a str) -> BoxFuture<'a, Option<String>> {
         self.read_session_result(reference, proof).boxed()
     }
 
@@ -280,16 +263,12 @@ impl PaymentGateway for Adyen {
     }
 
     fn capture<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
-        self.modify(PaymentStep::Capture, call)
-            .map(|it| it.0)
-            .boxed()
+        self.modify(PaymentStep::Capture, call).map(|it| it.0).boxed()
     }
 
     fn cancel<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
         if call.reference.has_payment_id() {
-            self.modify(PaymentStep::Cancel, call)
-                .map(|it| it.0)
-                .boxed()
+            self.modify(PaymentStep::Cancel, call).map(|it| it.0).boxed()
         } else {
             std::future::ready(session::cancel(call)).boxed()
         }
@@ -313,9 +292,7 @@ impl PaymentGateway for Adyen {
             created_at: Timestamp(0),
         };
         let answer = self.modify(PaymentStep::Refund, call);
-        answer
-            .map(move |(answer, id)| (answer, id.map(pending)))
-            .boxed()
+        answer.map(move |(answer, id)| (answer, id.map(pending))).boxed()
     }
 
     fn look_up<'a>(&'a self, _: &'a PaymentCall) -> BoxFuture<'a, LookUp> {
@@ -326,19 +303,11 @@ impl PaymentGateway for Adyen {
         self.read_webhook(request.body, request.now)
     }
 
-    fn list<'a>(
-        &'a self,
-        since: Timestamp,
-        _: Option<&'a str>,
-    ) -> BoxFuture<'a, Result<PaymentPage, String>> {
+    fn list<'a>(&'a self, since: Timestamp, _: Option<&'a str>) -> BoxFuture<'a, Result<PaymentPage, String>> {
         self.read_reports(since).boxed()
     }
 
-    fn check<'a>(
-        &'a self,
-        currencies: &'a [String],
-        now: Timestamp,
-    ) -> BoxFuture<'a, Vec<Finding>> {
+    fn check<'a>(&'a self, currencies: &'a [String], now: Timestamp) -> BoxFuture<'a, Vec<Finding>> {
         self.check_account(currencies, now).boxed()
     }
 

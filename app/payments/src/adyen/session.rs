@@ -46,9 +46,7 @@ fn without_addresses(reason: &str) -> String {
 /// was never recorded, and then no buyer has received its URL.
 fn read(reference: &str) -> (&str, Timestamp) {
     let session = reference.strip_prefix(PROVISIONAL);
-    let (id, end_s) = session
-        .and_then(|it| it.rsplit_once('.'))
-        .unwrap_or_default();
+    let (id, end_s) = session.and_then(|it| it.rsplit_once('.')).unwrap_or_default();
     let end_s: u32 = end_s.parse().unwrap_or_default();
     (id, Timestamp(u64::from(end_s) * 1_000))
 }
@@ -113,10 +111,7 @@ impl Adyen {
             ("countryCode", self.country.as_deref()),
             ("shopperReference", shopper.as_deref()),
             ("shopperEmail", payer.and_then(|it| it.email.as_deref())),
-            (
-                "shopperLocale",
-                payer.and_then(|it| locale_of(it.language?)),
-            ),
+            ("shopperLocale", payer.and_then(|it| locale_of(it.language?))),
         ] {
             if let Some(value) = value {
                 body[field] = json!(value);
@@ -153,12 +148,7 @@ impl Adyen {
         }
         // A repeated call gets the first session, with its earlier expiry.
         let expiry = answer["expiresAt"].as_str().and_then(text::parse_time);
-        match (
-            status,
-            answer["id"].as_str(),
-            answer["url"].as_str(),
-            expiry,
-        ) {
+        match (status, answer["id"].as_str(), answer["url"].as_str(), expiry) {
             (201, .., Some(expiry)) if expiry.plus_ms(GRACE_MS) <= call.now => refused("expired"),
             (201, Some(id), Some(url), Some(expiry)) if is_plain(id) => {
                 let end_s = expiry.plus_ms(GRACE_MS).0 / 1_000;

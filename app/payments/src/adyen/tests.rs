@@ -11,8 +11,8 @@ use test_changes::try_changed;
 
 use self::standin::{CLUSTER, NOW, StandIn, call, now, read, settings};
 use crate::{
-    Dispute, EventKind, GatewayAnswer, ListedPayment, NotPayable, Notice, PaymentCall, PaymentPage,
-    ProviderEvent, ProviderSettings, Purchase, Verdict, connect_adyen,
+    Dispute, EventKind, GatewayAnswer, ListedPayment, NotPayable, Notice, PaymentCall, PaymentPage, ProviderEvent,
+    ProviderSettings, Purchase, Verdict, connect_adyen,
 };
 
 /// Returns all events that the Adyen stand-in has produced so far, as the gateway parses them from a webhook.
@@ -95,20 +95,14 @@ fn amounts_have_adyens_decimals_in_calls_and_those_of_iso_4217_elsewhere() {
         now(gateway.refund(&priced(call(1, Refund, &id))));
         adyen.account().pay_out();
         let listed = &list(&adyen).expect("a report").payments[0];
-        assert_eq!(
-            [listed.amount.0, listed.refunded.0],
-            [amount; 2],
-            "{currency}"
-        );
+        assert_eq!([listed.amount.0, listed.refunded.0], [amount; 2], "{currency}");
     }
     let with_cents = Purchase {
         amount: Money(123_450),
         currency: "IDR",
         starts_in: None,
     };
-    let offer = StandIn::new()
-        .gateway(&settings(CLUSTER))
-        .offer(&with_cents);
+    let offer = StandIn::new().gateway(&settings(CLUSTER)).offer(&with_cents);
     assert_eq!(offer, Err(NotPayable::Unsupported));
 }
 
@@ -119,16 +113,10 @@ fn reports_and_webhooks_agree_on_refunds_and_disputes() {
         adyen.account().names_reversed_disputes = names_reversed_disputes;
         let ids = adyen.play_everything();
         let page = list(&adyen).expect("two reports");
-        let sums = |it: &ListedPayment| {
-            [it.amount, it.captured, it.refunded, it.disputed].map(|amount| amount.0)
-        };
+        let sums = |it: &ListedPayment| [it.amount, it.captured, it.refunded, it.disputed].map(|amount| amount.0);
         assert_eq!(
             page.payments.iter().map(sums).collect::<Vec<_>>(),
-            [
-                [10_000, 7_000, 3_000, 0],
-                [10_000, 10_000, 0, 4_000],
-                [10_000, 0, 0, 0]
-            ]
+            [[10_000, 7_000, 3_000, 0], [10_000, 10_000, 0, 4_000], [10_000, 0, 0, 0]]
         );
         let first = &page.payments[0];
         assert_eq!(first.key, call(1, Authorize, "").key);
@@ -154,9 +142,7 @@ fn reports_and_webhooks_agree_on_refunds_and_disputes() {
 fn only_a_refusal_code_makes_a_failure_final() {
     let adyen = StandIn::new();
     let id = adyen.buy(&call(1, Authorize, ""), "ideal");
-    let failed = adyen
-        .account()
-        .fail_capture_because(&id, "Card account closed");
+    let failed = adyen.account().fail_capture_because(&id, "Card account closed");
     failed.expect("it was captured");
     for failure in Failure::ALL {
         adyen.account().recapture(&id).expect("it has failed");
@@ -181,9 +167,7 @@ fn a_stored_event_keeps_its_format_and_fits_into_the_inbox() {
 
     let adyen = StandIn::new();
     let id = adyen.buy(&call(1, Authorize, ""), "ideal");
-    let failed = adyen
-        .account()
-        .fail_capture_because(&id, &"\u{1}".repeat(5_000));
+    let failed = adyen.account().fail_capture_because(&id, &"\u{1}".repeat(5_000));
     failed.expect("it was captured");
     let stored = serde_json::to_vec(&events(&adyen)[1]).expect("JSON");
     assert!(stored.len() + 256 < catalogue::INBOX_ITEM_BYTES_MAX);
@@ -212,10 +196,7 @@ fn reports_may_have_other_columns_and_lines_but_no_unreadable_ones() {
     let fee = foreign.fee.as_ref().expect("a fee");
     assert_eq!((fee.amount.0, &*fee.currency), (5, "EUR"));
     for (line, cause) in [
-        (
-            "Settled,,OperaECOM,A,x,02.01.2027,GBP,,5.00,EUR,",
-            "line 2: the date",
-        ),
+        ("Settled,,OperaECOM,A,x,02.01.2027,GBP,,5.00,EUR,", "line 2: the date"),
         (
             "Settled,,OperaECOM,A,x,2027-01-02 03:04:05,GBP,,\"5,00\",EUR,",
             "line 2: an amount",
@@ -242,12 +223,7 @@ fn wrong_settings_are_named_at_the_start_or_by_the_check() {
         refused(|it| it.webhook_secrets = vec![b"whsec_1".to_vec()]),
         refused(|it| it.methods = Some(vec!["klarna".to_owned()])),
     ];
-    let fields = [
-        "secret_key_file",
-        "merchant_account",
-        "webhook_secret",
-        "methods",
-    ];
+    let fields = ["secret_key_file", "merchant_account", "webhook_secret", "methods"];
     let refused = refused.map(|it| it?.strip_prefix("payments."));
     assert_eq!(refused, fields.map(Some));
 
@@ -287,9 +263,7 @@ fn changed_webhooks_and_reports_are_refused_or_read() {
         }
     });
     let reports = [1, 2].map(|number| {
-        let path = format!(
-            "/reports/download/MerchantAccount/OperaECOM/settlement_detail_report_batch_{number}.csv"
-        );
+        let path = format!("/reports/download/MerchantAccount/OperaECOM/settlement_detail_report_batch_{number}.csv");
         let key = [("X-API-Key", test_adyen::API_KEY)];
         account.answer("GET", &path, &key, &[]).1
     });

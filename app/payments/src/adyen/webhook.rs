@@ -175,18 +175,12 @@ impl Item {
         let reason = &reason[..reason.floor_char_boundary(REASON_BYTES_MAX)];
         let alarm = || Notice::Alarm {
             about: self.payment().to_owned(),
-            what: format!(
-                "{code} of {}: {reason}",
-                price(Language::EN, amount.0, currency)
-            ),
+            what: format!("{code} of {}: {reason}", price(Language::EN, amount.0, currency)),
         };
         let Some(kind) = self.kind() else {
             let is_alarming = matches!(
                 &**code,
-                "NOTIFICATION_OF_CHARGEBACK"
-                    | "NOTIFICATION_OF_FRAUD"
-                    | "REQUEST_FOR_INFORMATION"
-                    | "REFUND_WITH_DATA"
+                "NOTIFICATION_OF_CHARGEBACK" | "NOTIFICATION_OF_FRAUD" | "REQUEST_FOR_INFORMATION" | "REFUND_WITH_DATA"
             );
             return is_alarming.then(alarm);
         };
@@ -218,11 +212,7 @@ fn is_id(text: &str) -> bool {
 }
 
 impl Adyen {
-    pub(super) fn read_webhook(
-        &self,
-        body: &[u8],
-        now: Timestamp,
-    ) -> Result<Vec<Notice>, NoticeError> {
+    pub(super) fn read_webhook(&self, body: &[u8], now: Timestamp) -> Result<Vec<Notice>, NoticeError> {
         let batch: Batch = serde_json::from_slice(body).map_err(|error| {
             let (line, column) = (error.line(), error.column());
             let why = format!("not a standard webhook in JSON (line {line}, column {column})");

@@ -5,8 +5,7 @@
 //! provider captures the money later after all, that dispute is marked as won. The tickets stay void, so the buyer is owed 100 EUR.
 
 use ledger::payments::{
-    AttemptState, Dispute as RecordedDispute, DisputeStatus, PaymentKind, PaymentStep,
-    SuspensionCause,
+    AttemptState, Dispute as RecordedDispute, DisputeStatus, PaymentKind, PaymentStep, SuspensionCause,
 };
 
 use super::scope::{Movement, Scope};
@@ -41,9 +40,7 @@ impl Scope<'_> {
 
     pub(super) fn capture_refused(&self, refusal: Refusal) -> Vec<Notice> {
         let is_pending = |it: AttemptState| it == AttemptState::Capturing;
-        let is_own = self
-            .hinted
-            .is_some_and(|it| it.step == PaymentStep::Capture)
+        let is_own = self.hinted.is_some_and(|it| it.step == PaymentStep::Capture)
             || self.payment.is_some_and(|it| is_pending(it.state));
         match refusal {
             _ if !is_own => vec![self.event.alarm("was refused, and matches no pending call")],

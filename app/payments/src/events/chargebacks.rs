@@ -85,9 +85,7 @@ impl Scope<'_> {
             scope: self,
             payment,
             dispute: Some(&*self.event.id).filter(|id| *id != payment),
-            known: known
-                .filter_map(|it| Chargeback::read(it, payment))
-                .collect(),
+            known: known.filter_map(|it| Chargeback::read(it, payment)).collect(),
         };
         let notices = match self.event.kind {
             Kind::ChargedBack => Some(event.first()),
@@ -113,9 +111,7 @@ impl<'a> DisputeEvent<'a> {
         }
         let lacks_id = |it: &Chargeback<'_>| it.dispute.is_none() || self.dispute.is_none();
         let amount = self.scope.event.amount;
-        stage
-            .filter(|it| lacks_id(it) && it.record.amount == amount)
-            .collect()
+        stage.filter(|it| lacks_id(it) && it.record.amount == amount).collect()
     }
 
     fn id_without_time(&self, is_second: bool) -> String {
@@ -157,13 +153,8 @@ impl<'a> DisputeEvent<'a> {
             notices.push(match self.scope.ledger.dispute(self.scope.order, &rest) {
                 None => self.report(&rest, DisputeStatus::ChargedBack, left),
                 Some(known) if known.amount == left => self.report(&rest, known.status, left),
-                Some(known) if known.amount == returned => {
-                    self.report(&rest, DisputeStatus::Won, returned)
-                }
-                Some(_) => self
-                    .scope
-                    .event
-                    .alarm("does not fit an earlier partial reversal"),
+                Some(known) if known.amount == returned => self.report(&rest, DisputeStatus::Won, returned),
+                Some(_) => self.scope.event.alarm("does not fit an earlier partial reversal"),
             });
         }
         notices
@@ -190,8 +181,7 @@ impl<'a> DisputeEvent<'a> {
         let is_other = |it: &Chargeback<'_>| {
             it.dispute != self.dispute
                 && self.dispute.is_some()
-                && (event.at().since_ms(it.record.at) > REDELIVERY_MS_MAX
-                    || self.belongs_to_another(it.id()))
+                && (event.at().since_ms(it.record.at) > REDELIVERY_MS_MAX || self.belongs_to_another(it.id()))
         };
         let Some(known) = self.candidates(false).into_iter().find(|it| !is_other(it)) else {
             let id = self.new_id(false);
@@ -235,17 +225,11 @@ impl<'a> DisputeEvent<'a> {
         };
         // A second chargeback proves that the first one was reversed, and can arrive before the report of that reversal.
         let mut notices = match first[..] {
-            [first] if first.is_open() && !self.has_won_another() => {
-                self.win(first.id(), first.record.amount, amount)
-            }
+            [first] if first.is_open() && !self.has_won_another() => self.win(first.id(), first.record.amount, amount),
             _ => Vec::new(),
         };
         let at_ms = self.scope.event.at_ms;
-        match self
-            .verdicts()
-            .into_values()
-            .find(|(won_at_ms, _)| *won_at_ms > at_ms)
-        {
+        match self.verdicts().into_values().find(|(won_at_ms, _)| *won_at_ms > at_ms) {
             Some((_, returned)) => notices.extend(self.win(&id, amount, returned)),
             None => notices.push(self.report(&id, DisputeStatus::ChargedBack, amount)),
         }
@@ -301,8 +285,7 @@ impl<'a> DisputeEvent<'a> {
         let mut notices = self.reversal()?;
         let is_earlier = |it: &Chargeback<'_>| it.is_open() && it.second_at_ms < Some(event.at_ms);
         if self.candidates(true).iter().any(is_earlier) {
-            let why =
-                "follows a second chargeback, and counts as a duplicate of the first reversal";
+            let why = "follows a second chargeback, and counts as a duplicate of the first reversal";
             notices.push(event.alarm(why));
         }
         Some(notices)
@@ -342,17 +325,10 @@ impl<'a> DisputeEvent<'a> {
     /// chargeback of the same amount is then marked as won, which keeps the total right. For example, chargeback A of €50 is open, and a
     /// reversal of €50 names the unknown dispute B, so A is marked as won. If chargeback B arrives later, B stays open until a reversal of
     /// A arrives.
-    fn named_reversal(
-        &self,
-        dispute: &str,
-        first: Option<Chargeback<'_>>,
-        has_second: bool,
-    ) -> Vec<Notice> {
+    fn named_reversal(&self, dispute: &str, first: Option<Chargeback<'_>>, has_second: bool) -> Vec<Notice> {
         let (event, amount) = (self.scope.event, self.scope.event.amount);
         let all = self.scope.ledger.disputes_of(self.scope.order).iter();
-        let pairs: Vec<(&str, &str)> = all
-            .filter_map(|it| it.id.as_str().split_once('>'))
-            .collect();
+        let pairs: Vec<(&str, &str)> = all.filter_map(|it| it.id.as_str().split_once('>')).collect();
         if let Some((_, won)) = pairs.iter().find(|(reversal, _)| *reversal == dispute) {
             return self.win(won, amount, amount);
         }

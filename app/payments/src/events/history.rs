@@ -25,12 +25,7 @@ pub(super) enum Outcome {
 }
 
 impl Outcome {
-    const ALL: [Self; 4] = [
-        Self::Failed,
-        Self::FailedFinally,
-        Self::Repeated,
-        Self::Returned,
-    ];
+    const ALL: [Self; 4] = [Self::Failed, Self::FailedFinally, Self::Repeated, Self::Returned];
 
     /// A short name for the reported outcome of a capture or refund, such as `failed`. The ledger stores the name as part of the report's
     /// id, so the name must never change.

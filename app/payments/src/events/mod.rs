@@ -52,9 +52,7 @@ impl ProviderEvent {
             kind: match suspension.cause {
                 SuspensionCause::CaptureFailed => EventKind::CaptureFailed { is_final: true },
                 SuspensionCause::RefundFailed => EventKind::RefundFailed { is_final: true },
-                SuspensionCause::BankDebit
-                | SuspensionCause::Restore
-                | SuspensionCause::Exchange => return None,
+                SuspensionCause::BankDebit | SuspensionCause::Restore | SuspensionCause::Exchange => return None,
             },
             code: "a failure that was not repeated".to_owned(),
             id: suspension.id.as_str().to_owned(),
@@ -76,8 +74,7 @@ impl ProviderEvent {
     /// interpreted correctly even on a replica that lags behind the leader.
     pub fn is_step_of_sale(&self) -> bool {
         let is_repetition = false;
-        matches!(self.kind, EventKind::Authorized { .. })
-            || self.kind == EventKind::Captured { is_repetition }
+        matches!(self.kind, EventKind::Authorized { .. }) || self.kind == EventKind::Captured { is_repetition }
     }
 
     /// Finds the payment attempt of `order` that this provider event is about, by comparing the provider's payment ids.
@@ -94,26 +91,16 @@ impl ProviderEvent {
     ///   event's merchant reference names.
     /// - `cluster` is the cluster id from which idempotency keys are derived.
     /// - `now` is the present time. The ledger's own clock stands still while its shard is idle.
-    pub fn resolve(
-        &self,
-        ledger: &Ledger,
-        order: OrderId,
-        cluster: &str,
-        now: Timestamp,
-    ) -> Resolution {
+    pub fn resolve(&self, ledger: &Ledger, order: OrderId, cluster: &str, now: Timestamp) -> Resolution {
         use EventKind as Kind;
         let Some(scope) = Scope::new(self, ledger, order, cluster, now) else {
             return Resolution::Unmatched;
         };
         Resolution::Notices(match self.kind {
             Kind::Authorized { is_captured } => scope.authorized(is_captured),
-            Kind::Captured { is_repetition } => {
-                scope.capture().screen(scope.captured(is_repetition))
-            }
+            Kind::Captured { is_repetition } => scope.capture().screen(scope.captured(is_repetition)),
             Kind::CaptureRefused(refusal) => scope.capture_refused(refusal),
-            Kind::CaptureFailed { is_final } => {
-                scope.capture().screen(scope.capture_failed(is_final))
-            }
+            Kind::CaptureFailed { is_final } => scope.capture().screen(scope.capture_failed(is_final)),
             Kind::AuthorizationEnded => scope.never_captured(),
             Kind::Cancelled
             | Kind::Refunded { .. }

@@ -56,8 +56,7 @@ pub struct RecordedRefund<'a> {
 impl<'a> RecordedRefund<'a> {
     /// `id` is the provider's id of the refund.
     pub fn of(ledger: &'a Ledger, order: OrderId, id: &str) -> Self {
-        let has_report =
-            |id: &str, failure| ledger.has_refund_report(order, old_report(id, failure));
+        let has_report = |id: &str, failure| ledger.has_refund_report(order, old_report(id, failure));
         let (mut latest, mut failures) = (id.to_owned(), 0);
         while has_report(&latest, true) {
             failures += 1;
@@ -66,22 +65,15 @@ impl<'a> RecordedRefund<'a> {
         let rows = ledger.refunds_of(order);
         let row_of = |id: &str| rows.iter().find(|it| it.id.as_str() == id);
         // Usher's own refund keeps its failed row, so a retry that release 0.6 has recorded needs another.
-        let is_retry =
-            has_report(id, false) && ledger.refund_calls_of(order).iter().any(|it| it.id == id);
-        let row_id = if is_retry {
-            format!("{id}#retry")
-        } else {
-            id.to_owned()
-        };
+        let is_retry = has_report(id, false) && ledger.refund_calls_of(order).iter().any(|it| it.id == id);
+        let row_id = if is_retry { format!("{id}#retry") } else { id.to_owned() };
         let (row, is_counted) = (row_of(&row_id), has_report(&latest, false));
         let prefix = format!("{latest}{EXCESS}");
         Self {
             id: row_id,
             amount: row.map(|it| it.amount),
             repetitions: row.map_or(0, |it| it.repetitions),
-            has_failed: row.map_or(failures > 0 && !is_counted, |it| {
-                it.status == RefundStatus::Failed
-            }),
+            has_failed: row.map_or(failures > 0 && !is_counted, |it| it.status == RefundStatus::Failed),
             is_counted,
             excess: old_excess(ledger, order).find(|it| it.id.as_str().starts_with(&prefix)),
         }

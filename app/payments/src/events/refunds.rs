@@ -32,11 +32,7 @@ impl Scope<'_> {
             return Resolution::Notices(match self.event.kind {
                 Kind::Cancelled => self.never_captured(),
                 Kind::RefundRefused { .. } => Vec::new(),
-                _ => [
-                    self.implied_capture(),
-                    vec![self.event.alarm("belongs to no sale")],
-                ]
-                .concat(),
+                _ => [self.implied_capture(), vec![self.event.alarm("belongs to no sale")]].concat(),
             });
         }
         let refund = RefundEvent {
@@ -52,9 +48,7 @@ impl Scope<'_> {
     fn is_being_sold(&self) -> bool {
         let (order, attempt, payment) = (self.order, self.name.number, &self.event.payment);
         self.ledger.is_being_paid_with(order, payment)
-            && !self
-                .ledger
-                .is_other_payment(AttemptKey { order, attempt }, payment)
+            && !self.ledger.is_other_payment(AttemptKey { order, attempt }, payment)
     }
 }
 
@@ -86,10 +80,7 @@ impl RefundEvent<'_> {
 
     fn success(&self, amount: Money, is_marked: bool) -> Vec<Notice> {
         let (change, end) = if self.movement.is_repeated(is_marked) {
-            (
-                RefundChange::Repeated,
-                self.movement.end(self.scope.event.at()),
-            )
+            (RefundChange::Repeated, self.movement.end(self.scope.event.at()))
         } else {
             (RefundChange::Made, self.movement.doubt())
         };
@@ -171,8 +162,7 @@ impl RefundEvent<'_> {
         };
         let attempt = name.number;
         let price = ledger.original_price(AttemptKey { order, attempt });
-        let is_in_doubt =
-            self.known.has_failed || self.movement.suspension.is_some_and(|it| it.is_open);
+        let is_in_doubt = self.known.has_failed || self.movement.suspension.is_some_and(|it| it.is_open);
         (is_reversal || price.is_some_and(|(price, _)| amount >= price))
             && (change == RefundChange::Repeated || !is_in_doubt)
     }
@@ -181,10 +171,7 @@ impl RefundEvent<'_> {
     /// time, less those that had failed by then.
     fn is_summed(&self) -> bool {
         let Scope {
-            event,
-            ledger,
-            order,
-            ..
+            event, ledger, order, ..
         } = *self.scope;
         let notes = ledger.suspensions_of(order).iter();
         let notes = notes.filter(|it| it.id.as_str().starts_with(SUMMED_REFUNDS));

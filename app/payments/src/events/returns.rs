@@ -21,8 +21,7 @@ impl Scope<'_> {
             Some(call) if call.step == PaymentStep::Refund => return Some(call),
             _ => {}
         }
-        if let Kind::Refunded { is_reversal, .. } | Kind::RefundRefused { is_reversal, .. } =
-            self.event.kind
+        if let Kind::Refunded { is_reversal, .. } | Kind::RefundRefused { is_reversal, .. } = self.event.kind
             && !is_reversal
         {
             return None;
@@ -30,12 +29,10 @@ impl Scope<'_> {
         let payment = self.payment?;
         match payment.state {
             State::Cancelling | State::Cancelled => Some(self.call(PaymentStep::Cancel)),
-            State::Refunding | State::RefundAccepted | State::RefundFailed | State::Refunded => {
-                Some(Call {
-                    failures: payment.rare.refund().map_or(0, |it| it.failures),
-                    ..self.call(PaymentStep::Refund)
-                })
-            }
+            State::Refunding | State::RefundAccepted | State::RefundFailed | State::Refunded => Some(Call {
+                failures: payment.rare.refund().map_or(0, |it| it.failures),
+                ..self.call(PaymentStep::Refund)
+            }),
             _ => None,
         }
     }

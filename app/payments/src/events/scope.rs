@@ -2,16 +2,14 @@
 //! that all kinds of events share.
 
 use catalogue::text;
-use ledger::payments::{
-    Attempt, AttemptKey, PaymentKind, PaymentStep, RecordSuspension, Suspension, SuspensionCause,
-};
+use ledger::payments::{Attempt, AttemptKey, PaymentKind, PaymentStep, RecordSuspension, Suspension, SuspensionCause};
 use ledger::{Ledger, OrderId, Timestamp};
 
 use super::history::{MovementHistory, Outcome, Report};
 use crate::call_key::{STEPS, with_failures};
 use crate::{
-    AttemptName, Dispute, DisputeNotice, EventKind, Notice, PaymentOrigin, ProviderEvent,
-    ResultNotice, SuspensionNotice, attempt_of_key, failures_of_key, payment_key,
+    AttemptName, Dispute, DisputeNotice, EventKind, Notice, PaymentOrigin, ProviderEvent, ResultNotice,
+    SuspensionNotice, attempt_of_key, failures_of_key, payment_key,
 };
 
 /// Identifies a call that Usher has made to the provider about the payment in an event.
@@ -95,15 +93,13 @@ impl<'a> Scope<'a> {
     /// Whether the order was paid with the payment that the provider's event is about.
     pub(super) fn is_sold(&self) -> bool {
         let order = self.ledger.order(self.order);
-        self.payment.is_some()
-            && order.is_some_and(|it| it.was_paid() && it.attempts == self.name.number)
+        self.payment.is_some() && order.is_some_and(|it| it.was_paid() && it.attempts == self.name.number)
     }
 
     /// Whether the event's amount is above 0 and in the same currency as the payment. Only then can the amount be posted to the journal.
     pub(super) fn has_own_currency(&self) -> bool {
         let attempt = self.ledger.attempt(self.order, self.name.number);
-        self.event.amount.is_positive()
-            && attempt.is_some_and(|it| it.currency == self.event.currency.as_bytes())
+        self.event.amount.is_positive() && attempt.is_some_and(|it| it.currency == self.event.currency.as_bytes())
     }
 
     /// Builds the `Call` for one step, such as the capture, of the payment attempt that the provider's webhook event is about. The call's
@@ -191,10 +187,7 @@ impl Movement<'_> {
     /// The last returned update marks the webhook as seen. If recording is interrupted before that update, the webhook still counts as new.
     pub(super) fn screen(&self, mut notices: Vec<Notice>) -> Vec<Notice> {
         let Scope {
-            event,
-            ledger,
-            order,
-            ..
+            event, ledger, order, ..
         } = *self.scope;
         if event.is_decision {
             let is_decided = self.suspension.is_some_and(|it| !it.is_open);
@@ -255,12 +248,8 @@ impl Movement<'_> {
     /// the money again, so an operator should check the payment.
     pub(super) fn doubt(&self) -> Option<Notice> {
         let event = self.scope.event;
-        let is_later = self
-            .suspension
-            .is_some_and(|it| event.at() > it.reported_at);
-        is_later.then(|| {
-            event.alarm("follows a failure, and counts as a duplicate of the first success")
-        })
+        let is_later = self.suspension.is_some_and(|it| event.at() > it.reported_at);
+        is_later.then(|| event.alarm("follows a failure, and counts as a duplicate of the first success"))
     }
 
     /// Whether the payment provider's report of a failed capture or refund is outdated. That is the case if the ledger has a later report

@@ -56,11 +56,7 @@ impl Payment {
     }
 
     /// Adds to the answer to a refund call the refund that its key has made, if there is one. The refund's state then decides the answer.
-    pub fn with_record(
-        &self,
-        call: &PaymentCall,
-        answer: GatewayAnswer,
-    ) -> (GatewayAnswer, Option<ProviderRefund>) {
+    pub fn with_record(&self, call: &PaymentCall, answer: GatewayAnswer) -> (GatewayAnswer, Option<ProviderRefund>) {
         match self.refund_with_key(&call.key).map(Refund::describe) {
             Some(refund) => (refund.answer(&self.id.as_str().into()), Some(refund)),
             None => (answer, None),

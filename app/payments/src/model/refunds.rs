@@ -96,8 +96,7 @@ impl Payment {
             None => None,
         };
         if let Some(refusal) = refusal {
-            self.refund_refusals
-                .insert(request.key.into(), refusal.code().into());
+            self.refund_refusals.insert(request.key.into(), refusal.code().into());
             return Err(refusal);
         }
         self.refunded_amount += amount;

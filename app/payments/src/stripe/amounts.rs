@@ -91,11 +91,7 @@ mod tests {
             ("KWD", 5_120, 5_120),
         ];
         for (currency, amount, stripe) in rows {
-            assert_eq!(
-                to_stripe(Money(amount), currency),
-                Some(stripe),
-                "{currency}"
-            );
+            assert_eq!(to_stripe(Money(amount), currency), Some(stripe), "{currency}");
             assert_eq!(from_stripe(stripe, currency), Money(amount), "{currency}");
         }
         // Stripe knows neither fils nor iraimbilanja.

@@ -46,9 +46,7 @@ fn state_of(intent: &Value) -> Option<ProviderState> {
             _ => ProviderState::Declined,
         },
         "requires_action" => ProviderState::AwaitingBuyer,
-        "processing" if reports_later(&charge["payment_method_details"]["type"]) => {
-            ProviderState::Captured
-        }
+        "processing" if reports_later(&charge["payment_method_details"]["type"]) => ProviderState::Captured,
         "requires_confirmation" | "processing" => ProviderState::Processing,
         _ => return None,
     })

@@ -52,12 +52,7 @@ impl Stripe {
                     // Most are the bank's decision. The others are mistakes of a client of the API, or of this release.
                     if status != 402 {
                         let param = answer["error"]["param"].as_str();
-                        tracing::warn!(
-                            order = call.order,
-                            reason,
-                            param,
-                            "stripe refuses to create a payment"
-                        );
+                        tracing::warn!(order = call.order, reason, param, "stripe refuses to create a payment");
                     }
                     return Created::Refused(reason);
                 }
@@ -113,10 +108,7 @@ impl Stripe {
         }
         for (number, method) in methods.iter().enumerate() {
             let name = method.name;
-            fields.push((
-                format!("allowed_payment_method_types[{number}]"),
-                name.to_owned(),
-            ));
+            fields.push((format!("allowed_payment_method_types[{number}]"), name.to_owned()));
             if method.kind == Kind::ReservesFirst {
                 let option = format!("payment_method_options[{name}][capture_method]");
                 fields.push((option, "manual".to_owned()));
@@ -143,9 +135,7 @@ impl Stripe {
             };
             let is_ours = |intent: &&Value| intent["metadata"][KEY] == call.key.as_str();
             if let Some(intent) = page.items.iter().find(is_ours) {
-                return self
-                    .read(call, intent)
-                    .map_or(LookUp::Unknown, LookUp::Found);
+                return self.read(call, intent).map_or(LookUp::Unknown, LookUp::Found);
             }
             after = page.next;
             if after.is_none() {
@@ -175,9 +165,6 @@ impl Stripe {
         }
         let query = self.account.as_ref().map(|it| format!("?account={it}"));
         let (shop, order) = (&self.shop_url, &call.order);
-        read_intent(
-            intent,
-            &format!("{shop}/o/{order}/bank{}", query.unwrap_or_default()),
-        )
+        read_intent(intent, &format!("{shop}/o/{order}/bank{}", query.unwrap_or_default()))
     }
 }

@@ -14,11 +14,7 @@ use crate::{Dispute, DisputeNotice, ListedPayment, PaymentOrigin, ProviderState}
 
 /// Stripe's dispute reasons which mean that a direct debit has bounced: the bank has returned the debit, and the buyer has not disputed it.
 /// Stripe documents these names for ACH and Canadian debits, and describes the same cases for SEPA.
-const BOUNCE_REASONS: [&str; 3] = [
-    "bank_cannot_process",
-    "incorrect_account_details",
-    "insufficient_funds",
-];
+const BOUNCE_REASONS: [&str; 3] = ["bank_cannot_process", "incorrect_account_details", "insufficient_funds"];
 
 /// Parses a Stripe dispute. `None` if it is an inquiry that has withdrawn no money, or is not understood.
 pub(super) fn read_dispute(dispute: &Value) -> Option<Dispute> {
@@ -28,10 +24,7 @@ pub(super) fn read_dispute(dispute: &Value) -> Option<Dispute> {
     let taken = match (withdrawn(dispute), dispute["status"].as_str()?) {
         (Some(taken), _) => taken,
         (None, "won") => 0,
-        (
-            None,
-            "warning_needs_response" | "warning_under_review" | "warning_closed" | "prevented",
-        ) => return None,
+        (None, "warning_needs_response" | "warning_under_review" | "warning_closed" | "prevented") => return None,
         (None, _) => claimed,
     };
     let (status, amount) = match taken {
@@ -51,17 +44,12 @@ pub(super) fn read_dispute(dispute: &Value) -> Option<Dispute> {
 /// The net amount that a dispute has withdrawn, in the dispute's currency and Stripe's unit: €100 withdrawn and €40 reinstated give
 /// €60. `None` if it has no balance transactions.
 fn withdrawn(dispute: &Value) -> Option<u64> {
-    let transactions = dispute["balance_transactions"]
-        .as_array()
-        .filter(|it| !it.is_empty())?;
+    let transactions = dispute["balance_transactions"].as_array().filter(|it| !it.is_empty())?;
     let claimed = dispute["amount"].as_i64()?;
     let in_own_currency = |transaction: &Value| {
         let amount = transaction["amount"].as_i64()?;
         // Each transaction has the rate of its day, and is rounded to the unit of the account's currency.
-        let Some(rate) = transaction["exchange_rate"]
-            .as_f64()
-            .filter(|rate| *rate > 0.0)
-        else {
+        let Some(rate) = transaction["exchange_rate"].as_f64().filter(|rate| *rate > 0.0) else {
             return Some(amount);
         };
         let is_whole = (amount.abs() as f64 - claimed as f64 * rate).abs() <= 1.0;
@@ -86,10 +74,7 @@ fn withdrawn(dispute: &Value) -> Option<u64> {
 impl Stripe {
     /// Reads the order id and idempotency key from a payment's metadata, which a dispute does not include. `None` if the payment does
     /// not exist, or Usher did not make it.
-    pub(super) async fn read_origin(
-        &self,
-        reference: &str,
-    ) -> Result<Option<PaymentOrigin>, String> {
+    pub(super) async fn read_origin(&self, reference: &str) -> Result<Option<PaymentOrigin>, String> {
         match self.retrieve_intent(reference).await.ok_or("no answer")? {
             (200, intent) => {
                 let metadata = |name: &str| intent["metadata"][name].as_str().map(str::to_owned);
@@ -108,10 +93,7 @@ impl Stripe {
         Ok(page.items)
     }
 
-    pub(super) async fn read_current_dispute(
-        &self,
-        notice: &DisputeNotice,
-    ) -> Result<Dispute, String> {
+    pub(super) async fn read_current_dispute(&self, notice: &DisputeNotice) -> Result<Dispute, String> {
         let id = &notice.dispute.id;
         let disputes = self.disputes_of(&notice.reference).await?;
         let found = disputes
@@ -128,22 +110,12 @@ impl Stripe {
     /// therefore detect a status that Usher has misinterpreted.
     pub(super) async fn add_disputes(&self, payment: &mut ListedPayment) -> Result<(), String> {
         let disputes = self.disputes_of(&payment.reference).await?;
-        let taken = disputes
-            .iter()
-            .filter_map(withdrawn)
-            .fold(0, u64::saturating_add);
+        let taken = disputes.iter().filter_map(withdrawn).fold(0, u64::saturating_add);
         payment.disputed = from_stripe(taken, &payment.currency);
-        payment
-            .disputes
-            .extend(disputes.iter().filter_map(read_dispute));
-        if payment
-            .disputes
-            .iter()
-            .any(|it| it.status == DisputeStatus::Bounced)
-        {
+        payment.disputes.extend(disputes.iter().filter_map(read_dispute));
+        if payment.disputes.iter().any(|it| it.status == DisputeStatus::Bounced) {
             let failed = payment.captured.min(payment.disputed);
-            (payment.captured, payment.disputed) =
-                (payment.captured - failed, payment.disputed - failed);
+            (payment.captured, payment.disputed) = (payment.captured - failed, payment.disputed - failed);
             if payment.captured.is_zero() {
                 payment.state = ProviderState::Refunded;
             }

@@ -32,9 +32,7 @@ impl Stripe {
         match (status, body["error"]["type"].is_string()) {
             (200, _) | (400 | 404, true) => KeyCheck::Accepted,
             (401, true) => KeyCheck::Refused(format!("{kind} key: {}", reason_of(&body))),
-            (403, true) if kind == "secret" => {
-                KeyCheck::Refused("secret key: it may not read payments".to_owned())
-            }
+            (403, true) if kind == "secret" => KeyCheck::Refused("secret key: it may not read payments".to_owned()),
             (403, true) => KeyCheck::Accepted,
             _ => KeyCheck::Unknown(format!("status {status}")),
         }

@@ -50,8 +50,7 @@ const fn method(name: &'static str, kind: Kind, currencies: &'static [&'static s
 }
 
 const PAYPAL_CURRENCIES: &[&str] = &[
-    "AUD", "CAD", "CHF", "CZK", "DKK", "EUR", "GBP", "HKD", "NOK", "NZD", "PLN", "SEK", "SGD",
-    "USD",
+    "AUD", "CAD", "CHF", "CZK", "DKK", "EUR", "GBP", "HKD", "NOK", "NZD", "PLN", "SEK", "SGD", "USD",
 ];
 
 pub(super) static METHODS: [Method; 7] = [
@@ -93,9 +92,7 @@ pub(super) fn chosen(
         None => DEFAULT.to_vec(),
     };
     if names.is_empty() {
-        return Err(wrong(
-            "must name at least one method, as in card".to_owned(),
-        ));
+        return Err(wrong("must name at least one method, as in card".to_owned()));
     }
     let mut methods: Vec<&'static Method> = Vec::new();
     for name in names {
@@ -122,15 +119,11 @@ pub(super) fn payable(
     methods: &[&'static Method],
     purchase: &Purchase<'_>,
 ) -> Result<Vec<&'static Method>, NotPayable> {
-    let Purchase {
-        amount, currency, ..
-    } = *purchase;
+    let Purchase { amount, currency, .. } = *purchase;
     if amounts::to_stripe(amount, currency).is_none() {
         return Err(NotPayable::Unsupported);
     }
-    let is_soon = purchase
-        .starts_in
-        .is_some_and(|left| left < REPORTED_WITHIN);
+    let is_soon = purchase.starts_in.is_some_and(|left| left < REPORTED_WITHIN);
     let fits = |method: &&&'static Method| {
         let is_known = method.currencies.is_empty() || method.currencies.contains(&currency);
         is_known && !(is_soon && method.kind == Kind::ReportsLater)
@@ -150,9 +143,7 @@ pub(super) fn payable(
             minimum: minimum_of_all,
         });
     }
-    let enough = fitting
-        .into_iter()
-        .filter(|method| amount >= minimum(method));
+    let enough = fitting.into_iter().filter(|method| amount >= minimum(method));
     Ok(enough.collect())
 }
 
@@ -194,10 +185,7 @@ mod tests {
     #[test]
     fn settings_that_cannot_work_are_refused_with_the_reason() {
         assert_eq!(names(&chosen(None, true, "http://a").unwrap()), ["card"]);
-        assert_eq!(
-            names(&choose(&["ideal", "card"]).unwrap()),
-            ["ideal", "card"]
-        );
+        assert_eq!(names(&choose(&["ideal", "card"]).unwrap()), ["ideal", "card"]);
         for (wrong, reason) in [
             (&[][..], "at least one"),
             (&["cards"], "\"cards\" is not one of: card, paypal, ideal"),

@@ -47,11 +47,10 @@ use self::settings::Keys;
 use crate::settings::Provider;
 use crate::transport::Transport;
 use crate::{
-    Checkout, Dispute, DisputeNotice, FailurePage, Finding, GatewayAnswer, GatewayTerms, LookUp,
-    NotPayable, Notice, NoticeError, NoticeRequest, Offer, PaymentCall, PaymentForm,
-    PaymentGateway, PaymentOrigin, PaymentPage, PaymentReading, ProviderPayment, ProviderRefund,
-    ProviderSettings, ProviderState, Purchase, RegisteredWebhook, Replace, SettingError,
-    WebhookError,
+    Checkout, Dispute, DisputeNotice, FailurePage, Finding, GatewayAnswer, GatewayTerms, LookUp, NotPayable, Notice,
+    NoticeError, NoticeRequest, Offer, PaymentCall, PaymentForm, PaymentGateway, PaymentOrigin, PaymentPage,
+    PaymentReading, ProviderPayment, ProviderRefund, ProviderSettings, ProviderState, Purchase, RegisteredWebhook,
+    Replace, SettingError, WebhookError,
 };
 
 pub(crate) const PROVIDER: Provider = Provider {
@@ -143,15 +142,10 @@ pub fn connect(
         is_live: keys.is_live,
         shop_url: settings.shop_url.clone(),
         account: settings.account.clone(),
-        methods: methods::chosen(
-            settings.methods.as_deref(),
-            keys.is_live,
-            &settings.shop_url,
-        )?,
+        methods: methods::chosen(settings.methods.as_deref(), keys.is_live, &settings.shop_url)?,
         has_default_methods: settings.methods.is_none(),
         orders_per_minute: orders_per_minute.unwrap_or(limits.orders_per_minute()),
-        orders_per_minute_accepted: orders_per_minute
-            .unwrap_or(Limits::orders_per_minute_accepted(keys.is_live)),
+        orders_per_minute_accepted: orders_per_minute.unwrap_or(Limits::orders_per_minute_accepted(keys.is_live)),
     }))
 }
 
@@ -176,10 +170,7 @@ fn form(fields: &[(String, String)]) -> String {
 
 /// The headers of every call.
 fn headers<'a>(method: &str, authorization: &'a str) -> Vec<Header<'a>> {
-    let mut headers = vec![
-        ("Authorization", authorization),
-        ("Stripe-Version", VERSION),
-    ];
+    let mut headers = vec![("Authorization", authorization), ("Stripe-Version", VERSION)];
     if method == "POST" {
         headers.push(FORM);
     }
@@ -270,9 +261,7 @@ impl Stripe {
 
     async fn retrieve(&self, call: &PaymentCall) -> LookUp {
         match self.retrieve_intent(&call.reference).await {
-            Some((200, intent)) => self
-                .read(call, &intent)
-                .map_or(LookUp::Unknown, LookUp::Found),
+            Some((200, intent)) => self.read(call, &intent).map_or(LookUp::Unknown, LookUp::Found),
             // A proxy can answer 404 too.
             Some((404, body)) if body["error"]["code"] == "resource_missing" => LookUp::Absent,
             _ => LookUp::Unknown,
@@ -353,25 +342,15 @@ impl PaymentGateway for Stripe {
         self.return_money(call).boxed()
     }
 
-    fn origin_of<'a>(
-        &'a self,
-        reference: &'a str,
-    ) -> BoxFuture<'a, Result<Option<PaymentOrigin>, String>> {
+    fn origin_of<'a>(&'a self, reference: &'a str) -> BoxFuture<'a, Result<Option<PaymentOrigin>, String>> {
         self.read_origin(reference).boxed()
     }
 
-    fn current_dispute<'a>(
-        &'a self,
-        notice: &'a DisputeNotice,
-    ) -> BoxFuture<'a, Result<Dispute, String>> {
+    fn current_dispute<'a>(&'a self, notice: &'a DisputeNotice) -> BoxFuture<'a, Result<Dispute, String>> {
         self.read_current_dispute(notice).boxed()
     }
 
-    fn read_payment<'a>(
-        &'a self,
-        _: &'a str,
-        reference: &'a str,
-    ) -> BoxFuture<'a, Result<PaymentReading, String>> {
+    fn read_payment<'a>(&'a self, _: &'a str, reference: &'a str) -> BoxFuture<'a, Result<PaymentReading, String>> {
         self.read_all(reference).boxed()
     }
 
@@ -401,9 +380,7 @@ impl PaymentGateway for Stripe {
                     }
                     None => LookUp::Unknown,
                 },
-                Created::Refused(_) => {
-                    LookUp::Found(ProviderPayment::new("", ProviderState::Declined))
-                }
+                Created::Refused(_) => LookUp::Found(ProviderPayment::new("", ProviderState::Declined)),
                 Created::Found(found) => found,
             }
         }
@@ -430,11 +407,7 @@ impl PaymentGateway for Stripe {
         webhook::read(&self.webhook_secrets, self.is_live, request).map(|it| vec![it])
     }
 
-    fn list<'a>(
-        &'a self,
-        since: Timestamp,
-        after: Option<&'a str>,
-    ) -> BoxFuture<'a, Result<PaymentPage, String>> {
+    fn list<'a>(&'a self, since: Timestamp, after: Option<&'a str>) -> BoxFuture<'a, Result<PaymentPage, String>> {
         async move {
             let mut path = "/v1/payment_intents?limit=100".to_owned();
             if since.0 > 0 {
@@ -460,10 +433,7 @@ impl PaymentGateway for Stripe {
         .boxed()
     }
 
-    fn list_failed_refunds<'a>(
-        &'a self,
-        after: Option<&'a str>,
-    ) -> BoxFuture<'a, Result<FailurePage, String>> {
+    fn list_failed_refunds<'a>(&'a self, after: Option<&'a str>) -> BoxFuture<'a, Result<FailurePage, String>> {
         self.failed_refunds(after).boxed()
     }
 
@@ -471,10 +441,7 @@ impl PaymentGateway for Stripe {
         self.check_account(currencies).boxed()
     }
 
-    fn register_webhook(
-        &self,
-        replace: Replace,
-    ) -> BoxFuture<'_, Result<RegisteredWebhook, WebhookError>> {
+    fn register_webhook(&self, replace: Replace) -> BoxFuture<'_, Result<RegisteredWebhook, WebhookError>> {
         self.register_endpoint(replace).boxed()
     }
 

@@ -160,12 +160,7 @@ mod tests {
             let is_refused = *refusals > 0;
             *refusals = refusals.saturating_sub(1);
             let refused = json!({ "error": { "type": "rate_limit_error" } });
-            ready(Some(if is_refused {
-                (429, refused)
-            } else {
-                (200, Value::Null)
-            }))
-            .boxed()
+            ready(Some(if is_refused { (429, refused) } else { (200, Value::Null) })).boxed()
         }
     }
 
@@ -199,9 +194,7 @@ mod tests {
         let paths: Vec<String> = (0..8)
             .map(|id| format!("/v1/payment_intents/pi_{id}/capture"))
             .collect();
-        let calls = paths
-            .iter()
-            .map(|path| paced.send(Request::post(path, b"")));
+        let calls = paths.iter().map(|path| paced.send(Request::post(path, b"")));
         assert!(join_all(calls).await.iter().all(Option::is_some));
         let begun = server.begun.lock().unwrap();
         for (number, at) in (0..).zip(begun.iter()) {

@@ -20,10 +20,7 @@ const CLAIM: &str = "usher_claim";
 const PAGES_MAX: usize = 10;
 
 impl Stripe {
-    pub(super) async fn return_money(
-        &self,
-        call: &PaymentCall,
-    ) -> (GatewayAnswer, Option<ProviderRefund>) {
+    pub(super) async fn return_money(&self, call: &PaymentCall) -> (GatewayAnswer, Option<ProviderRefund>) {
         let answer = match self.send_refund(call).await {
             Some((200, refund)) => {
                 let refund = read_refund(&refund);
@@ -71,12 +68,10 @@ impl Stripe {
 
     /// The charge's `amount_refunded` is not used, because Stripe does not document which refunds it counts.
     pub(super) async fn read_all(&self, reference: &str) -> Result<PaymentReading, String> {
-        let (refunds, intent) =
-            join(self.refunds_of(reference), self.retrieve_intent(reference)).await;
+        let (refunds, intent) = join(self.refunds_of(reference), self.retrieve_intent(reference)).await;
         let (refunds, (status, intent)) = (refunds?, intent.ok_or("no answer")?);
         let payment = read_listed(&intent).filter(|_| status == 200);
-        let mut payment =
-            payment.ok_or_else(|| format!("status {status}: {}", reason_of(&intent)))?;
+        let mut payment = payment.ok_or_else(|| format!("status {status}: {}", reason_of(&intent)))?;
         let has_bounced = !payment.disputes.is_empty();
         let live = refunds.iter().filter(|it| it.status.is_live());
         let refunded = live.fold(Money::ZERO, |sum, it| sum.saturating_add(it.amount));
@@ -139,12 +134,7 @@ fn read_refund(refund: &Value) -> Option<ProviderRefund> {
         key: metadata(KEY).to_owned(),
         claim: metadata(CLAIM).to_owned(),
         reason,
-        created_at: Timestamp(
-            refund["created"]
-                .as_u64()
-                .unwrap_or_default()
-                .saturating_mul(1_000),
-        ),
+        created_at: Timestamp(refund["created"].as_u64().unwrap_or_default().saturating_mul(1_000)),
     })
 }
 

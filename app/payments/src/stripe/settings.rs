@@ -19,14 +19,10 @@ impl<'a> Keys<'a> {
         let publishable = settings.publishable_key.as_deref();
         let publishable = publishable.ok_or_else(|| missing("payments.publishable_key"))?;
         let wrong = |field, example| SettingError::new(field, format!("must start with {example}"));
-        let secret_is_live = is_live(secret, &["sk_", "rk_"]).ok_or_else(|| {
-            wrong(
-                "payments.secret_key_file",
-                "sk_live_, sk_test_, rk_live_ or rk_test_",
-            )
-        })?;
-        let public_is_live = is_live(publishable, &["pk_"])
-            .ok_or_else(|| wrong("payments.publishable_key", "pk_live_ or pk_test_"))?;
+        let secret_is_live = is_live(secret, &["sk_", "rk_"])
+            .ok_or_else(|| wrong("payments.secret_key_file", "sk_live_, sk_test_, rk_live_ or rk_test_"))?;
+        let public_is_live =
+            is_live(publishable, &["pk_"]).ok_or_else(|| wrong("payments.publishable_key", "pk_live_ or pk_test_"))?;
         if secret_is_live != public_is_live {
             let why = "is a test key and the secret key a live one, or the other way round";
             return Err(SettingError::new("payments.publishable_key", why));

@@ -19,8 +19,8 @@ use tokio::net::TcpListener;
 
 use super::{KEY, ORDER, PROVIDER, VERSION};
 use crate::{
-    GatewayAnswer, LookUp, Notice, NoticeRequest, PaymentCall, PaymentGateway, ProviderSettings,
-    ProviderState, webhook_signature,
+    GatewayAnswer, LookUp, Notice, NoticeRequest, PaymentCall, PaymentGateway, ProviderSettings, ProviderState,
+    webhook_signature,
 };
 
 const THIS_ORDER: &str = "018f0000-0000-7000-8000-000000000001";
@@ -47,8 +47,7 @@ async fn server(script: Vec<Exchange>) -> (String, Arc<Mutex<Vec<String>>>) {
                 };
                 let body = body.to_string();
                 let length = body.len();
-                let answer =
-                    format!("HTTP/1.1 {status} X\r\nContent-Length: {length}\r\n\r\n{body}");
+                let answer = format!("HTTP/1.1 {status} X\r\nContent-Length: {length}\r\n\r\n{body}");
                 stream.write_all(answer.as_bytes()).await.unwrap();
             }
         }
@@ -267,17 +266,9 @@ async fn a_refused_refund_of_all_that_is_left_is_explained_by_its_payment() {
     bounced["last_payment_error"] = json!({ "payment_method": { "type": "sepa_debit" } });
     for (code, payment, expected) in [
         ("charge_already_refunded", refunded_intent(), done()),
-        (
-            "charge_disputed",
-            intent("succeeded"),
-            refused("charge_disputed"),
-        ),
+        ("charge_disputed", intent("succeeded"), refused("charge_disputed")),
         // A debit that has bounced was not refunded.
-        (
-            "payment_intent_unexpected_state",
-            bounced,
-            refused("payment_bounced"),
-        ),
+        ("payment_intent_unexpected_state", bounced, refused("payment_bounced")),
     ] {
         let refusal = error("invalid_request_error", code);
         let (url, seen) = server(vec![(RETURN, 400, refusal), (RETRIEVE, 200, payment)]).await;
@@ -299,30 +290,18 @@ async fn a_payment_is_looked_up_without_a_second_one() {
     let authorized = Some(ProviderState::Authorized);
     let created = intent("requires_capture");
     let rows = [
+        ("pi_1", false, vec![(RETRIEVE, 200, created.clone())], authorized),
         (
             "pi_1",
             false,
-            vec![(RETRIEVE, 200, created.clone())],
-            authorized,
-        ),
-        (
-            "pi_1",
-            false,
-            vec![(
-                RETRIEVE,
-                404,
-                error("invalid_request_error", "resource_missing"),
-            )],
+            vec![(RETRIEVE, 404, error("invalid_request_error", "resource_missing"))],
             None,
         ),
         // The stored answer says what the payment was; it has been cancelled since.
         (
             "",
             false,
-            vec![
-                (CREATE, 200, created.clone()),
-                (RETRIEVE, 200, intent("canceled")),
-            ],
+            vec![(CREATE, 200, created.clone()), (RETRIEVE, 200, intent("canceled"))],
             Some(ProviderState::Cancelled),
         ),
         // Stripe may have forgotten the key, so the call that creates a payment is not repeated.
@@ -369,10 +348,7 @@ fn read(kind: &str, object: &Value, is_live: bool, secret: &[u8], sent_s: u64) -
     match notice.map(|mut all| all.remove(0)) {
         Ok(Notice::Payment(notice)) => {
             assert_eq!((&*notice.order, &*notice.key), (THIS_ORDER, THIS_KEY));
-            assert_eq!(
-                notice.price,
-                Some((ledger::Money(10_000), "EUR".to_owned()))
-            );
+            assert_eq!(notice.price, Some((ledger::Money(10_000), "EUR".to_owned())));
             assert_eq!(notice.payment.reference, "pi_1");
             let returned = notice.refunded.map(|amount| format!(", {amount} returned"));
             let state = match notice.payment.bounce {

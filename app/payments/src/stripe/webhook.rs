@@ -10,34 +10,25 @@ use super::disputes::read_dispute;
 use super::refunds::{has_failed, reference_of};
 use super::{KEY, ORDER};
 use crate::{
-    DisputeNotice, Notice, NoticeError, NoticeRequest, PaymentNotice, ProviderPayment,
-    ProviderState, verify_webhook,
+    DisputeNotice, Notice, NoticeError, NoticeRequest, PaymentNotice, ProviderPayment, ProviderState, verify_webhook,
 };
 
 const SIGNATURE_HEADER: &str = "stripe-signature";
 
-pub(super) fn read(
-    secrets: &[Vec<u8>],
-    is_live: bool,
-    request: NoticeRequest<'_>,
-) -> Result<Notice, NoticeError> {
+pub(super) fn read(secrets: &[Vec<u8>], is_live: bool, request: NoticeRequest<'_>) -> Result<Notice, NoticeError> {
     let signature = request.headers.get(SIGNATURE_HEADER);
     let signature = signature.and_then(|value| value.to_str().ok());
     let signature = signature.unwrap_or_default();
-    verify_webhook(secrets, signature, request.body, request.now).map_err(|reason| {
-        NoticeError::invalid(None, reason).unsigned(claimed_order(request.body))
-    })?;
-    let event: Value = serde_json::from_slice(request.body)
-        .map_err(|error| NoticeError::invalid(None, error.to_string()))?;
+    verify_webhook(secrets, signature, request.body, request.now)
+        .map_err(|reason| NoticeError::invalid(None, reason).unsigned(claimed_order(request.body)))?;
+    let event: Value =
+        serde_json::from_slice(request.body).map_err(|error| NoticeError::invalid(None, error.to_string()))?;
     let (kind, object) = (&event["type"], &event["data"]["object"]);
     let Some(kind) = kind.as_str().filter(|_| object.is_object()) else {
         return Err(NoticeError::invalid("type", "this is not an event"));
     };
     if event["livemode"].as_bool() == Some(!is_live) {
-        return Err(NoticeError::invalid(
-            "livemode",
-            "is not that of the configured keys",
-        ));
+        return Err(NoticeError::invalid("livemode", "is not that of the configured keys"));
     }
     Ok(match kind {
         "charge.dispute.created" => dispute(object).unwrap_or_else(|| Notice::Alarm {
@@ -47,9 +38,9 @@ pub(super) fn read(
                 object["reason"].as_str().unwrap_or("no reason")
             ),
         }),
-        "charge.dispute.funds_withdrawn"
-        | "charge.dispute.funds_reinstated"
-        | "charge.dispute.closed" => dispute(object).unwrap_or(Notice::Irrelevant),
+        "charge.dispute.funds_withdrawn" | "charge.dispute.funds_reinstated" | "charge.dispute.closed" => {
+            dispute(object).unwrap_or(Notice::Irrelevant)
+        }
         "refund.failed" => failed_refund(object),
         // The only report of a refund that was cancelled in Stripe's dashboard. The second name is the deprecated one.
         "refund.updated" | "charge.refund.updated" if has_failed(object) => failed_refund(object),
@@ -64,9 +55,9 @@ pub(super) fn read(
             notice(object, Some(payment))?
         }
         // The other events of a payment say nothing about its outcome, and may arrive after it.
-        "payment_intent.amount_capturable_updated"
-        | "payment_intent.succeeded"
-        | "payment_intent.canceled" => notice(object, read_intent(object, ""))?,
+        "payment_intent.amount_capturable_updated" | "payment_intent.succeeded" | "payment_intent.canceled" => {
+            notice(object, read_intent(object, ""))?
+        }
         "payment_intent.payment_failed" => {
             let mut payment = read_intent(object, "");
             if let Some(payment) = &mut payment
@@ -124,10 +115,7 @@ fn dispute(object: &Value) -> Option<Notice> {
         }),
         None => Notice::Alarm {
             about: dispute.id,
-            what: format!(
-                "a payment that Usher did not make is disputed: {}",
-                dispute.reason
-            ),
+            what: format!("a payment that Usher did not make is disputed: {}", dispute.reason),
         },
     })
 }

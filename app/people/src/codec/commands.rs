@@ -6,8 +6,8 @@ use proto::{DecodeError, messages, numbered, oneof, v1};
 
 use super::session_role;
 use crate::{
-    AccountPeriods, Invitation, LetterPart, LetterResult, NewSession, PassNotice, PendingConsent,
-    PeopleAcceptance, PeopleCommand, PeopleOutcome, PeopleRejection, StandbyEnd,
+    AccountPeriods, Invitation, LetterPart, LetterResult, NewSession, PassNotice, PendingConsent, PeopleAcceptance,
+    PeopleCommand, PeopleOutcome, PeopleRejection, StandbyEnd,
 };
 
 oneof! { PeopleCommand = people_command::Kind in PeopleCommand {

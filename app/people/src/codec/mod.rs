@@ -12,9 +12,9 @@ pub use snapshot::{parts, restore, restore_from, save};
 
 use crate::owners::Store;
 use crate::{
-    AccountKind, BankRecord, CodePriority, Consent, HouseId, HouseRole, LetterId, Note, Passkey,
-    PrintedTicket, QueuedCode, Reminder, Revocation, Roles, SessionId, SignInId, StandbyOffer,
-    StandbyResult, StandbyRules, StandbyWish, WalletDeviceId,
+    AccountKind, BankRecord, CodePriority, Consent, HouseId, HouseRole, LetterId, Note, Passkey, PrintedTicket,
+    QueuedCode, Reminder, Revocation, Roles, SessionId, SignInId, StandbyOffer, StandbyResult, StandbyRules,
+    StandbyWish, WalletDeviceId,
 };
 
 newtypes!(
@@ -91,10 +91,7 @@ mod id_bytes {
         id.map(u128::from_be_bytes).encode()
     }
 
-    pub fn decode(
-        wire: Option<v1::Id>,
-        field: &'static str,
-    ) -> Result<Option<[u8; 16]>, DecodeError> {
+    pub fn decode(wire: Option<v1::Id>, field: &'static str) -> Result<Option<[u8; 16]>, DecodeError> {
         Ok(Option::<u128>::decode(wire, field)?.map(u128::to_be_bytes))
     }
 }

@@ -11,9 +11,8 @@ use proto::{DecodeError, messages, v1};
 use super::{house_role, id_bytes, session_role, slice};
 use crate::owners::Record;
 use crate::{
-    Activity, Answers, BankRecord, Consent, InvoiceAddress, Letter, Mail, Member, OrderFile,
-    OrderReview, PendingConsent, People, Person, Reminder, Session, SignIn, StandbyEntry,
-    StandbyList, WalletPass,
+    Activity, Answers, BankRecord, Consent, InvoiceAddress, Letter, Mail, Member, OrderFile, OrderReview,
+    PendingConsent, People, Person, Reminder, Session, SignIn, StandbyEntry, StandbyList, WalletPass,
 };
 
 // Each message also has the id of its record.
@@ -189,22 +188,25 @@ fn tables(people: &People) -> Tables<'_> {
         id: id.encode(),
         ..person.encode()
     });
-    parts.extend(chunked(persons, RECORDS_PER_PART, |persons| {
-        v1::PeoplePart { persons, ..none() }
+    parts.extend(chunked(persons, RECORDS_PER_PART, |persons| v1::PeoplePart {
+        persons,
+        ..none()
     }));
     let sign_ins = sign_ins.iter().map(|(id, sign_in)| v1::SignIn {
         id: id.encode(),
         ..sign_in.encode()
     });
-    parts.extend(chunked(sign_ins, RECORDS_PER_PART, |sign_ins| {
-        v1::PeoplePart { sign_ins, ..none() }
+    parts.extend(chunked(sign_ins, RECORDS_PER_PART, |sign_ins| v1::PeoplePart {
+        sign_ins,
+        ..none()
     }));
     let sessions = sessions.iter().map(|(id, session)| v1::PersonSession {
         id: id.encode(),
         ..session.encode()
     });
-    parts.extend(chunked(sessions, RECORDS_PER_PART, |sessions| {
-        v1::PeoplePart { sessions, ..none() }
+    parts.extend(chunked(sessions, RECORDS_PER_PART, |sessions| v1::PeoplePart {
+        sessions,
+        ..none()
     }));
     let mails = mails.iter().map(|(number, mail)| v1::OutgoingMail {
         number: *number,
@@ -214,15 +216,14 @@ fn tables(people: &People) -> Tables<'_> {
         mails,
         ..none()
     }));
-    let answers = answers
-        .iter()
-        .map(|((person, order), answers)| v1::OrderAnswers {
-            person: person.encode(),
-            order: order.encode(),
-            ..answers.encode()
-        });
-    parts.extend(chunked(answers, ANSWERS_PER_PART, |answers| {
-        v1::PeoplePart { answers, ..none() }
+    let answers = answers.iter().map(|((person, order), answers)| v1::OrderAnswers {
+        person: person.encode(),
+        order: order.encode(),
+        ..answers.encode()
+    });
+    parts.extend(chunked(answers, ANSWERS_PER_PART, |answers| v1::PeoplePart {
+        answers,
+        ..none()
     }));
     let erased = erased.iter().map(|(person, at)| (*person, *at).encode());
     parts.extend(chunked(erased, RECORDS_PER_PART, |erased| v1::PeoplePart {
@@ -233,8 +234,9 @@ fn tables(people: &People) -> Tables<'_> {
         id: id.encode(),
         ..letter.encode()
     });
-    parts.extend(chunked(letters, LETTERS_PER_PART, |letters| {
-        v1::PeoplePart { letters, ..none() }
+    parts.extend(chunked(letters, LETTERS_PER_PART, |letters| v1::PeoplePart {
+        letters,
+        ..none()
     }));
     for (id, letter) in people.letters() {
         let due = letter.due.iter().copied();
@@ -268,31 +270,26 @@ fn tables(people: &People) -> Tables<'_> {
         ticket: ticket.encode(),
         pass: pass.encode(),
     });
-    parts.extend(chunked(passes, RECORDS_PER_PART, |wallet_passes| {
-        v1::PeoplePart {
-            wallet_passes,
-            ..none()
-        }
+    parts.extend(chunked(passes, RECORDS_PER_PART, |wallet_passes| v1::PeoplePart {
+        wallet_passes,
+        ..none()
     }));
-    let members = members
-        .iter()
-        .map(|((house, person), member)| v1::HouseMember {
-            house: house.encode(),
-            person: person.encode(),
-            ..member.encode()
-        });
-    parts.extend(chunked(members, RECORDS_PER_PART, |members| {
-        v1::PeoplePart { members, ..none() }
+    let members = members.iter().map(|((house, person), member)| v1::HouseMember {
+        house: house.encode(),
+        person: person.encode(),
+        ..member.encode()
+    });
+    parts.extend(chunked(members, RECORDS_PER_PART, |members| v1::PeoplePart {
+        members,
+        ..none()
     }));
     let lists = people.standby_lists().map(|(event, list)| v1::StandbyList {
         event: event.encode(),
         ..list.encode()
     });
-    parts.extend(chunked(lists, RECORDS_PER_PART, |standby_lists| {
-        v1::PeoplePart {
-            standby_lists,
-            ..none()
-        }
+    parts.extend(chunked(lists, RECORDS_PER_PART, |standby_lists| v1::PeoplePart {
+        standby_lists,
+        ..none()
     }));
     let entries = people.standby_lists().flat_map(|(event, list)| {
         let entries = list.entries();
@@ -302,11 +299,9 @@ fn tables(people: &People) -> Tables<'_> {
             ..entry.encode()
         })
     });
-    parts.extend(chunked(entries, RECORDS_PER_PART, |standby_entries| {
-        v1::PeoplePart {
-            standby_entries,
-            ..none()
-        }
+    parts.extend(chunked(entries, RECORDS_PER_PART, |standby_entries| v1::PeoplePart {
+        standby_entries,
+        ..none()
     }));
     let files = order_files.iter();
     let files = files.map(|((person, order), file)| v1::OrderFile {
@@ -314,33 +309,27 @@ fn tables(people: &People) -> Tables<'_> {
         order: order.encode(),
         ..file.encode()
     });
-    parts.extend(chunked(files, ORDER_FILES_PER_PART, |order_files| {
-        v1::PeoplePart {
-            order_files,
-            ..none()
-        }
+    parts.extend(chunked(files, ORDER_FILES_PER_PART, |order_files| v1::PeoplePart {
+        order_files,
+        ..none()
     }));
     let reminders = reminders.iter();
     let reminders = reminders.map(|(reminder, finished)| v1::Reminder {
         finished: *finished,
         ..reminder.encode()
     });
-    parts.extend(chunked(reminders, RECORDS_PER_PART, |reminders| {
-        v1::PeoplePart {
-            reminders,
-            ..none()
-        }
+    parts.extend(chunked(reminders, RECORDS_PER_PART, |reminders| v1::PeoplePart {
+        reminders,
+        ..none()
     }));
     let reviews = order_reviews.iter();
     let reviews = reviews.map(|(order, review)| v1::OrderReview {
         order: order.encode(),
         ..review.encode()
     });
-    parts.extend(chunked(reviews, RECORDS_PER_PART, |order_reviews| {
-        v1::PeoplePart {
-            order_reviews,
-            ..none()
-        }
+    parts.extend(chunked(reviews, RECORDS_PER_PART, |order_reviews| v1::PeoplePart {
+        order_reviews,
+        ..none()
     }));
     let customers = customers.iter();
     let customers = customers.map(|((person, order), profile)| v1::OrderCustomer {
@@ -348,36 +337,32 @@ fn tables(people: &People) -> Tables<'_> {
         order: order.encode(),
         profile: profile.to_vec(),
     });
-    parts.extend(chunked(customers, RECORDS_PER_PART, |customers| {
-        v1::PeoplePart {
-            customers,
-            ..none()
-        }
+    parts.extend(chunked(customers, RECORDS_PER_PART, |customers| v1::PeoplePart {
+        customers,
+        ..none()
     }));
     let activity = activity.iter().map(|(person, last)| v1::PersonActivity {
         person: person.encode(),
         ..last.encode()
     });
-    parts.extend(chunked(activity, RECORDS_PER_PART, |activity| {
-        v1::PeoplePart { activity, ..none() }
+    parts.extend(chunked(activity, RECORDS_PER_PART, |activity| v1::PeoplePart {
+        activity,
+        ..none()
     }));
     let records = bank_records.values().map(BankRecord::encode);
-    parts.extend(chunked(records, ANSWERS_PER_PART, |bank_records| {
-        v1::PeoplePart {
-            bank_records,
-            ..none()
-        }
+    parts.extend(chunked(records, ANSWERS_PER_PART, |bank_records| v1::PeoplePart {
+        bank_records,
+        ..none()
     }));
     let consents = consents.values().map(Consent::encode);
-    parts.extend(chunked(consents, RECORDS_PER_PART, |consents| {
-        v1::PeoplePart { consents, ..none() }
+    parts.extend(chunked(consents, RECORDS_PER_PART, |consents| v1::PeoplePart {
+        consents,
+        ..none()
     }));
     let pending = pending_consents.values().map(PendingConsent::encode);
-    parts.extend(chunked(pending, RECORDS_PER_PART, |pending_consents| {
-        v1::PeoplePart {
-            pending_consents,
-            ..none()
-        }
+    parts.extend(chunked(pending, RECORDS_PER_PART, |pending_consents| v1::PeoplePart {
+        pending_consents,
+        ..none()
     }));
     let owners = owners.houses.iter().map(|(record, house)| v1::RecordOwner {
         house: house.encode(),
@@ -456,9 +441,7 @@ fn restore_part(people: &mut People, part: &[u8]) -> Result<(), DecodeError> {
     for wire in part.customers {
         let person = Wire::decode(wire.person, "OrderCustomer.person")?;
         let order = Wire::decode(wire.order, "OrderCustomer.order")?;
-        people
-            .customers
-            .insert((person, order), wire.profile.into());
+        people.customers.insert((person, order), wire.profile.into());
     }
     for wire in part.letters {
         let id = Wire::decode(wire.id, "Letter.id")?;

@@ -213,11 +213,7 @@ impl<K: Ord + Copy, V: Row> Table<K, V> {
         ]
     }
 
-    fn between(
-        &self,
-        index: usize,
-        [from, to]: [Position; 2],
-    ) -> impl DoubleEndedIterator<Item = (&K, &V)> + Clone {
+    fn between(&self, index: usize, [from, to]: [Position; 2]) -> impl DoubleEndedIterator<Item = (&K, &V)> + Clone {
         let rows = self.orders[index].between(from, to).flatten();
         rows.map(|row| {
             let (key, value) = self.row(*row);

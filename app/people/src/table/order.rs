@@ -36,11 +36,7 @@ impl<Key: Copy> Order<Key> {
     }
 
     /// The rows from `from` up to `to`, which is excluded.
-    pub fn between(
-        &self,
-        from: Position,
-        to: Position,
-    ) -> impl DoubleEndedIterator<Item = &[u32]> + Clone {
+    pub fn between(&self, from: Position, to: Position) -> impl DoubleEndedIterator<Item = &[u32]> + Clone {
         (from.0..=to.0).filter_map(move |run| {
             let (_, rows) = self.runs.get(run)?;
             let start = if run == from.0 { from.1 } else { 0 };

@@ -2,14 +2,12 @@
 
 use bytes::Bytes;
 use ledger::{BuyerId, EventId, OrderId, SectionNo, TicketId, Timestamp};
-use people::limits::{
-    CONSENT_WORDING_BYTES_MAX, MAIL_BYTES_MAX, PERSONS_PER_COMMAND_MAX, PROFILE_BYTES_MAX,
-};
+use people::limits::{CONSENT_WORDING_BYTES_MAX, MAIL_BYTES_MAX, PERSONS_PER_COMMAND_MAX, PROFILE_BYTES_MAX};
 use people::{
-    AccountPeriods, BankRecord, CodePriority, HouseId, HouseRole, Invitation, InvoiceAddress,
-    LetterId, LetterPart, LetterResult, NewSession, Note, PassNotice, Passkey, People,
-    PeopleCommand, PrintedTicket, Reminder, Revocation, Roles, SessionId, SignInId, StaffRole,
-    StandbyEnd, StandbyResult, StandbyRules, StandbyWish, WalletDeviceId, WalletPass,
+    AccountPeriods, BankRecord, CodePriority, HouseId, HouseRole, Invitation, InvoiceAddress, LetterId, LetterPart,
+    LetterResult, NewSession, Note, PassNotice, Passkey, People, PeopleCommand, PrintedTicket, Reminder, Revocation,
+    Roles, SessionId, SignInId, StaffRole, StandbyEnd, StandbyResult, StandbyRules, StandbyWish, WalletDeviceId,
+    WalletPass,
 };
 
 use super::random::Random;
@@ -115,12 +113,10 @@ impl Values<'_> {
     }
 
     fn passkey(&mut self) -> (BuyerId, Bytes) {
-        let passkeys = self.people.persons().flat_map(|(id, person)| {
-            person
-                .passkeys
-                .iter()
-                .map(move |passkey| (id, passkey.id.clone()))
-        });
+        let passkeys = self
+            .people
+            .persons()
+            .flat_map(|(id, person)| person.passkeys.iter().map(move |passkey| (id, passkey.id.clone())));
         self.known(passkeys)
             .unwrap_or_else(|| (self.person(), self.passkey_id()))
     }
@@ -130,13 +126,7 @@ impl Values<'_> {
         let order = self.order();
         let entries = self.people.standby_lists().flat_map(|(event, list)| {
             let entries = list.entries();
-            entries.map(move |(person, entry)| {
-                (
-                    event,
-                    person,
-                    entry.offer.map_or(order, |offer| offer.order),
-                )
-            })
+            entries.map(move |(person, entry)| (event, person, entry.offer.map_or(order, |offer| offer.order)))
         });
         self.known(entries)
             .unwrap_or_else(|| (self.event(), self.person(), order))

@@ -12,12 +12,8 @@ use std::time::{Duration, Instant};
 
 use ledger::version::NEWEST;
 use ledger::{BuyerId, Timestamp};
-use people::codec::{
-    decode_command, decode_outcome, encode_command, encode_outcome, restore, save,
-};
-use people::limits::{
-    CODE_MS, CODES_WINDOW_MS, ERASURE_LISTED_MS, Limits, REMOVED_MEMBER_MS, SESSION_MS,
-};
+use people::codec::{decode_command, decode_outcome, encode_command, encode_outcome, restore, save};
+use people::limits::{CODE_MS, CODES_WINDOW_MS, ERASURE_LISTED_MS, Limits, REMOVED_MEMBER_MS, SESSION_MS};
 use people::{People, PeopleCommand, PeopleOutcome, PeopleRejection};
 use prost::Message;
 
@@ -106,9 +102,7 @@ impl Coverage {
     fn missing(&self) -> Vec<&'static str> {
         let kinds = GENERATORS.iter().map(|(kind, _)| *kind);
         let kinds = kinds.filter(|kind| !self.accepted.contains(kind));
-        let rejections = REJECTIONS
-            .into_iter()
-            .filter(|name| !self.rejections.contains(*name));
+        let rejections = REJECTIONS.into_iter().filter(|name| !self.rejections.contains(*name));
         kinds.chain(rejections).collect()
     }
 
@@ -134,11 +128,7 @@ fn play(seed: u64, coverage: &mut Coverage) {
     let mut now = Timestamp(1_800_000_000_000);
     let mut earlier: Vec<PeopleCommand> = Vec::new();
     while earlier.len() < COMMANDS_PER_SEQUENCE {
-        let version = if earlier.len() < raised_at {
-            RELEASED
-        } else {
-            NEWEST
-        };
+        let version = if earlier.len() < raised_at { RELEASED } else { NEWEST };
         let offset = if random.percent(60) {
             random.below(5)
         } else {
@@ -196,17 +186,11 @@ fn check_step(
     assert!(decode_command(&encode_command(command)).as_ref() == Ok(command));
     // The store as it would be if only time had passed.
     let mut idle = people.clone();
-    let nothing = PeopleCommand::FinishMails {
-        numbers: Vec::new(),
-    };
-    idle.apply(at, version, &nothing)
-        .expect("it has no rejection");
+    let nothing = PeopleCommand::FinishMails { numbers: Vec::new() };
+    idle.apply(at, version, &nothing).expect("it has no rejection");
 
     let outcome = people.apply(at, version, command);
-    assert_eq!(
-        decode_outcome(&encode_outcome(&outcome)).as_ref(),
-        Ok(&outcome)
-    );
+    assert_eq!(decode_outcome(&encode_outcome(&outcome)).as_ref(), Ok(&outcome));
     assert_eq!(people.check_invariants(), Ok(()));
     let parts = save(people);
     let restored = restore(&parts).map(|restored| restored.with_limits(limits));
@@ -223,11 +207,7 @@ fn check_step(
             Err(PeopleRejection::MembersMax | PeopleRejection::Full | PeopleRejection::TooLarge),
             PeopleCommand::Invite(invitation),
         ) if version == RELEASED => {
-            assert!(
-                people
-                    .members(invitation.house)
-                    .eq(idle.members(invitation.house))
-            );
+            assert!(people.members(invitation.house).eq(idle.members(invitation.house)));
             assert!(people.mails().eq(idle.mails()));
         }
         (Err(rejection), _) => assert_eq!(*people, idle, "{rejection:?}"),
@@ -239,11 +219,7 @@ fn check_step(
             assert_eq!(people.person(person), idle.person(person));
         }
         (Ok(_), &PeopleCommand::RevokeConsent { house, person }) => {
-            assert!(
-                people
-                    .consent(house, person)
-                    .is_none_or(|it| !it.is_given())
-            );
+            assert!(people.consent(house, person).is_none_or(|it| !it.is_given()));
         }
         (Ok(_), PeopleCommand::SetProfile { person, .. }) => {
             assert!(people.consents_of(*person).eq(idle.consents_of(*person)));
@@ -260,9 +236,7 @@ fn check_step(
                 }
             }
         }
-        (Ok(_), PeopleCommand::AddPerson { person, .. })
-            if version > RELEASED && is_listed(&idle, *person) =>
-        {
+        (Ok(_), PeopleCommand::AddPerson { person, .. }) if version > RELEASED && is_listed(&idle, *person) => {
             assert_eq!(*people, idle, "an erasure is not undone");
         }
         (Ok(_), _) => {}
@@ -287,21 +261,10 @@ fn check_erased(people: &People, person: BuyerId, version: u16) {
         people.order_files_of(person).count(),
         people.wallet_passes_of(person).count(),
         people.consents_of(person).count(),
-        people
-            .pending_consents()
-            .filter(|it| it.person == person)
-            .count(),
-        people
-            .bank_records_of(person)
-            .map(|it| it.party.len())
-            .sum(),
-        addresses
-            .filter(|(_, address)| !address.is_invoiced)
-            .count(),
-        people
-            .mails()
-            .filter(|(_, mail)| mail.person == person)
-            .count(),
+        people.pending_consents().filter(|it| it.person == person).count(),
+        people.bank_records_of(person).map(|it| it.party.len()).sum(),
+        addresses.filter(|(_, address)| !address.is_invoiced).count(),
+        people.mails().filter(|(_, mail)| mail.person == person).count(),
         people.letters_due().filter(|(_, to)| *to == person).count(),
         people
             .standby_of(person)

@@ -82,14 +82,7 @@ pub fn announce_backup_move<'a>(
                 let what = fill(t.backups_more, &[place]);
                 Email {
                     reason: AlarmsTexts::of(language).why.to_owned(),
-                    ..notice_from(
-                        context,
-                        caller,
-                        &context.config.shop.name,
-                        t.backups,
-                        &what,
-                        t,
-                    )
+                    ..notice_from(context, caller, &context.config.shop.name, t.backups, &what, t)
                 }
             };
             if let Some(mail) = message(context, person, write)? {
@@ -191,13 +184,7 @@ fn sealed_profile(context: &Context, person: BuyerId) -> Option<bytes::Bytes> {
     })
 }
 
-fn notice(
-    context: &Context,
-    caller: &Caller,
-    house: HouseId,
-    change: &SensitiveChange,
-    language: Language,
-) -> Email {
+fn notice(context: &Context, caller: &Caller, house: HouseId, change: &SensitiveChange, language: Language) -> Email {
     let t = SecurityMailTexts::of(language);
     let (headline, sentence, value) = match change {
         SensitiveChange::BankAccount(it) => (t.bank_account, t.bank_account_more, it),

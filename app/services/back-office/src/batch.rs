@@ -28,10 +28,7 @@ impl TimeBudget {
     }
 
     /// Carries out an item, unless the time is over.
-    pub async fn attempt<T>(
-        &self,
-        item: impl Future<Output = Result<T, Problem>>,
-    ) -> ItemResult<T> {
+    pub async fn attempt<T>(&self, item: impl Future<Output = Result<T, Problem>>) -> ItemResult<T> {
         if self.is_over() {
             return ItemResult::unfinished();
         }
@@ -84,9 +81,6 @@ pub(crate) fn check_key(key: Option<&str>) -> Result<(), Problem> {
     if key.is_none_or(|key| (1..=KEY_CHARS_MAX).contains(&key.chars().count())) {
         Ok(())
     } else {
-        Err(Problem::field(
-            "batch_key",
-            format!("1 to {KEY_CHARS_MAX} characters"),
-        ))
+        Err(Problem::field("batch_key", format!("1 to {KEY_CHARS_MAX} characters")))
     }
 }

@@ -44,10 +44,7 @@ pub async fn list(context: &Context, caller: Caller, id: &str) -> Result<QueueGr
         is_roster_open,
         kept_min: GROUP_KEPT_MIN,
         entries,
-        groups: groups
-            .into_iter()
-            .map(named)
-            .collect::<Result<_, Problem>>()?,
+        groups: groups.into_iter().map(named).collect::<Result<_, Problem>>()?,
     })
 }
 
@@ -91,11 +88,7 @@ pub async fn change(
 ///
 /// # Errors
 /// This node has no replica of the waiting room, or cannot decrypt a profile.
-pub fn domain_of(
-    context: &Context,
-    record: &EventRecord,
-    tag: GroupTag,
-) -> Result<Option<String>, Problem> {
+pub fn domain_of(context: &Context, record: &EventRecord, tag: GroupTag) -> Result<Option<String>, Problem> {
     let found = read_room(context, record, |room| {
         match room.exemptions().iter().find(|it| it.group == tag) {
             Some(exemption) => (Some(shown(&exemption.domain)), Vec::new()),
@@ -118,22 +111,14 @@ pub fn domain_of(
     Ok(exempt)
 }
 
-async fn authorized(
-    context: &Context,
-    caller: &Caller,
-    id: &str,
-) -> Result<Arc<EventRecord>, Problem> {
+async fn authorized(context: &Context, caller: &Caller, id: &str) -> Result<Arc<EventRecord>, Problem> {
     let record = authorized_room(context, caller, id).await?;
     let has_groups = record.plan.rules.has_groups();
     has_groups.then_some(record).ok_or_else(no_groups)
 }
 
 /// The event or phase with the waiting room. A phase sells every night, so the caller needs the right for each.
-pub(crate) async fn authorized_room(
-    context: &Context,
-    caller: &Caller,
-    id: &str,
-) -> Result<Arc<EventRecord>, Problem> {
+pub(crate) async fn authorized_room(context: &Context, caller: &Caller, id: &str) -> Result<Arc<EventRecord>, Problem> {
     let id = parse_event_id(id)?;
     let record = match context.event_or_phase(id) {
         Ok(record) => record,
@@ -174,14 +159,10 @@ fn read_room<T>(
 }
 
 /// The group that a request names.
-fn exemption_of(
-    context: &Context,
-    record: &EventRecord,
-    request: &QueueGroupChange,
-) -> Result<Exemption, Problem> {
+fn exemption_of(context: &Context, record: &EventRecord, request: &QueueGroupChange) -> Result<Exemption, Problem> {
     let refused = |reason: &str, detail| Problem::field("domain", detail).with("reason", reason);
-    let host = typed_host(&request.domain)
-        .ok_or_else(|| refused("invalid", "must be one domain or one email address"))?;
+    let host =
+        typed_host(&request.domain).ok_or_else(|| refused("invalid", "must be one domain or one email address"))?;
     // An exemption can be taken back also after the lists have changed.
     let stored = read_room(context, record, |room| {
         let mut exemptions = room.exemptions().iter();

@@ -60,10 +60,7 @@ pub async fn set(
 
 /// `None` for an empty text.
 fn read(context: &Context, typed: &str) -> Result<Option<RoomMessage>, Problem> {
-    let (text, max) = (
-        Vec::from_iter(typed.split_whitespace()).join(" "),
-        MESSAGE_CHARS_MAX,
-    );
+    let (text, max) = (Vec::from_iter(typed.split_whitespace()).join(" "), MESSAGE_CHARS_MAX);
     if text.is_empty() {
         return Ok(None);
     }

@@ -66,8 +66,7 @@ pub struct BusyQueue {
 pub async fn original(context: &Context, name: &str) -> Result<Original, Problem> {
     let (named, now) = (find(context, name)?, context.backend.now());
     let members = Members::of(context, &named);
-    let is_current =
-        |it: &&Arc<EventRecord>| it.details.is_changeable(now) && !it.plan.rules.sale.is_over();
+    let is_current = |it: &&Arc<EventRecord>| it.details.is_changeable(now) && !it.plan.rules.sale.is_over();
     let mut nights = Vec::from_iter(members.nights.iter().filter(is_current));
     if nights.is_empty() {
         nights.extend(&members.nights);
@@ -153,10 +152,7 @@ fn find(context: &Context, name: &str) -> Result<Arc<EventRecord>, Problem> {
     found.ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event or tour"))
 }
 
-async fn read_documents(
-    context: &Context,
-    ids: Vec<DocumentId>,
-) -> Result<BTreeMap<String, String>, Problem> {
+async fn read_documents(context: &Context, ids: Vec<DocumentId>) -> Result<BTreeMap<String, String>, Problem> {
     let mut documents = BTreeMap::new();
     for id in ids {
         if let Some(document) = context.load_document(id).await? {

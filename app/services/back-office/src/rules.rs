@@ -7,9 +7,7 @@ use base::auth::Task;
 use base::events::wait_until_installed;
 use base::identity::Caller;
 use base::{Context, rejections};
-use catalogue::{
-    AuditEntry, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, EventRecord,
-};
+use catalogue::{AuditEntry, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, EventRecord};
 use ledger::EventId;
 use ledger::events::EventRules;
 

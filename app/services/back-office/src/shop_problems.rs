@@ -10,17 +10,11 @@ use locale::format::known;
 use crate::home::most_common_zone;
 use crate::restored::require_shop_admin;
 
-pub async fn list(
-    context: &Context,
-    caller: Caller,
-    query: ShopProblemsQuery,
-) -> Result<ShopProblemList, Problem> {
+pub async fn list(context: &Context, caller: Caller, query: ShopProblemsQuery) -> Result<ShopProblemList, Problem> {
     require_shop_admin(context, &caller)?;
     let language = parse_language(query.language)?;
     let alarms = context.shop_alarms();
-    let problems = alarms
-        .iter()
-        .map(|it| after_sale::alarms::view(it, language));
+    let problems = alarms.iter().map(|it| after_sale::alarms::view(it, language));
     Ok(ShopProblemList {
         problems: problems.collect(),
         time_zone: known(most_common_zone(&context.any_events(|_, _| true))),

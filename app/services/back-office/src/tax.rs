@@ -41,19 +41,13 @@ pub fn of_documents(context: &Context, order: &Order) -> Result<Vec<(Timestamp, 
     let all = documents::of_order(&Places::of(context, &record)?, order, Language::EN)?;
     let stated = all.iter().map(|document| {
         let rates = documents::by_rate(document).into_iter();
-        (
-            document.issued_at,
-            rates.map(|(_, amounts)| amounts.tax).sum::<i64>(),
-        )
+        (document.issued_at, rates.map(|(_, amounts)| amounts.tax).sum::<i64>())
     });
     Ok(stated.filter(|(_, tax)| *tax != 0).collect())
 }
 
 /// The seller and the tax with which a house's new events start, also if they were saved through another node a moment ago.
-pub(crate) async fn house_tax(
-    context: &Context,
-    house: HouseId,
-) -> Result<Option<catalogue::Tax>, Problem> {
+pub(crate) async fn house_tax(context: &Context, house: HouseId) -> Result<Option<catalogue::Tax>, Problem> {
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(SYSTEM, deadline).await?;
     let known = context.backend.house(house);

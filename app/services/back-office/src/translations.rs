@@ -28,11 +28,7 @@ pub fn fits_name(name: &str, translation: &str) -> bool {
 }
 
 /// Checks the translations of an event's names with [`fits_name`]. `sections` are the names of its sections.
-pub(crate) fn check_names(
-    name: &str,
-    sections: &[String],
-    details: &EventDetails,
-) -> Result<(), Problem> {
+pub(crate) fn check_names(name: &str, sections: &[String], details: &EventDetails) -> Result<(), Problem> {
     let areas = details.areas.iter();
     let tiers = areas.clone().flat_map(|it| it.all_tiers());
     let questions = details.questions.iter();
@@ -47,10 +43,7 @@ pub(crate) fn check_names(
         let known = TranslatedText::find(&details.translations, name);
         let mut all = known.into_iter().flat_map(|it| &it.translations);
         if let Some(it) = all.find(|it| !fits_name(name, &it.text)) {
-            let detail = format!(
-                "{name:?}: its translation into {} must be one line",
-                it.language
-            );
+            let detail = format!("{name:?}: its translation into {} must be one line", it.language);
             return Err(Problem::field("about.translations", detail));
         }
     }
@@ -88,10 +81,7 @@ pub(crate) fn merge(
             }
             if !Language::all().any(|known| known.code() == it.language) {
                 let codes: Vec<&str> = Language::all().map(Language::code).collect();
-                return Err(refuse(format!(
-                    "the language must be one of {}",
-                    codes.join(", ")
-                )));
+                return Err(refuse(format!("the language must be one of {}", codes.join(", "))));
             }
             let valid = read(original, &it.text).ok_or_else(|| {
                 let max = chars_max(original);

@@ -27,10 +27,7 @@ pub async fn wait_for<F: Future<Output = Proposed>>(
 ) -> Proposed {
     let end = Instant::now() + deadline;
     let first = propose(deadline).await?;
-    if !matches!(
-        first.outcome,
-        Ok(Acceptance::Deferred { .. }) | Err(Rejection::Busy)
-    ) {
+    if !matches!(first.outcome, Ok(Acceptance::Deferred { .. }) | Err(Rejection::Busy)) {
         return Ok(first);
     }
     let decided = Box::pin(repeat(shards, shard, first, end, propose)).await;
@@ -48,9 +45,7 @@ async fn repeat<F: Future<Output = Proposed>>(
     let mut pause_ms = FIRST_PAUSE_MS;
     loop {
         committed = match committed.outcome {
-            Ok(Acceptance::Deferred { transaction }) => {
-                outcome(shards, shard, transaction, left()).await?
-            }
+            Ok(Acceptance::Deferred { transaction }) => outcome(shards, shard, transaction, left()).await?,
             Err(Rejection::Busy) => {
                 // Uneven, so that two commands do not keep refusing each other.
                 let pause = Duration::from_millis(pause_ms + committed.index % pause_ms);
@@ -66,12 +61,7 @@ async fn repeat<F: Future<Output = Proposed>>(
     }
 }
 
-async fn outcome(
-    shards: &dyn Shards,
-    shard: ShardId,
-    transaction: u64,
-    within: Duration,
-) -> Proposed {
+async fn outcome(shards: &dyn Shards, shard: ShardId, transaction: u64, within: Duration) -> Proposed {
     let decided = watch(shards, shard, |ledger| {
         let decided = ledger.outcome_of(transaction)?.clone();
         let sent = decided

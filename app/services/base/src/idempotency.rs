@@ -30,10 +30,7 @@ impl RequestKey {
     /// The key for a request that may repeat one from before the cluster was stopped and its data raised.
     /// `has_created` looks for the result of a key.
     pub fn across_upgrade(&self, has_created: impl FnOnce(&str) -> bool) -> Option<&str> {
-        let earlier = self
-            .before_upgrade
-            .as_deref()
-            .filter(|key| has_created(key));
+        let earlier = self.before_upgrade.as_deref().filter(|key| has_created(key));
         earlier.or(self.key.as_deref())
     }
 }
@@ -55,22 +52,13 @@ pub async fn bind(context: &Context, binding: KeyBinding) -> Result<bool, Proble
 pub async fn release(context: &Context, binding: KeyBinding) {
     if let Err(problem) = propose(context, CatalogueCommand::ReleaseIdempotencyKey(binding)).await {
         let error = problem.code().error;
-        tracing::warn!(
-            error,
-            "the idempotency key of a refused request stays bound"
-        );
+        tracing::warn!(error, "the idempotency key of a refused request stays bound");
     }
 }
 
-async fn propose(
-    context: &Context,
-    command: CatalogueCommand,
-) -> Result<CatalogueAcceptance, Problem> {
+async fn propose(context: &Context, command: CatalogueCommand) -> Result<CatalogueAcceptance, Problem> {
     let deadline = context.config.limits.deadline;
-    let committed = context
-        .backend
-        .propose_own_change(command, deadline)
-        .await?;
+    let committed = context.backend.propose_own_change(command, deadline).await?;
     committed.outcome.map_err(rejections::catalogue)
 }
 

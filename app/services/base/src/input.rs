@@ -36,9 +36,7 @@ pub fn parse<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Problem> {
     check_shape(bytes)?;
     deserialize(bytes).or_else(|problem| {
         let simplified = with_whole_numbers(bytes);
-        simplified
-            .and_then(|bytes| deserialize(&bytes).ok())
-            .ok_or(problem)
+        simplified.and_then(|bytes| deserialize(&bytes).ok()).ok_or(problem)
     })
 }
 
@@ -53,20 +51,14 @@ fn deserialize<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Problem> {
     let parsed = serde_path_to_error::deserialize(&mut json).map_err(explain)?;
     match json.end() {
         Ok(()) => Ok(parsed),
-        Err(_) => Err(Problem::new(
-            Code::BODY_INVALID,
-            "something follows the JSON value",
-        )),
+        Err(_) => Err(Problem::new(Code::BODY_INVALID, "something follows the JSON value")),
     }
 }
 
 fn check_shape(bytes: &[u8]) -> Result<(), Problem> {
     // serde accepts a list in place of an object, with the fields in the order of their declaration.
     if bytes.trim_ascii_start().first() != Some(&b'{') {
-        return Err(Problem::new(
-            Code::BODY_INVALID,
-            "a JSON object is expected",
-        ));
+        return Err(Problem::new(Code::BODY_INVALID, "a JSON object is expected"));
     }
     if bytes.len() > JSON_PARTS_MAX && objects_and_lists(bytes) > JSON_PARTS_MAX {
         let detail = format!("at most {JSON_PARTS_MAX} objects and lists");
@@ -106,9 +98,7 @@ fn with_whole_numbers(bytes: &[u8]) -> Option<Vec<u8>> {
     fn simplify(value: &mut Value) -> bool {
         match value {
             Value::Number(number) => {
-                let whole = number
-                    .as_f64()
-                    .filter(|value| number.is_f64() && value.fract() == 0.0);
+                let whole = number.as_f64().filter(|value| number.is_f64() && value.fract() == 0.0);
                 // Above 2^53, a floating point number does not name one integer.
                 let whole = whole.filter(|value| value.abs() < 9_007_199_254_740_992.0);
                 if let Some(whole) = whole {
@@ -116,9 +106,7 @@ fn with_whole_numbers(bytes: &[u8]) -> Option<Vec<u8>> {
                 }
                 whole.is_some()
             }
-            Value::Array(values) => values
-                .iter_mut()
-                .fold(false, |any, value| simplify(value) | any),
+            Value::Array(values) => values.iter_mut().fold(false, |any, value| simplify(value) | any),
             Value::Object(fields) => {
                 let fields = fields.values_mut();
                 fields.fold(false, |any, value| simplify(value) | any)
@@ -133,11 +121,7 @@ fn with_whole_numbers(bytes: &[u8]) -> Option<Vec<u8>> {
 /// The refusal of a body, with the offending field.
 fn explain(error: serde_path_to_error::Error<serde_json::Error>) -> Problem {
     let message = error.inner().to_string();
-    let message = message
-        .split(" at line ")
-        .next()
-        .unwrap_or_default()
-        .to_owned();
+    let message = message.split(" at line ").next().unwrap_or_default().to_owned();
     let mut field = error.path().to_string();
     // For unknown, missing and repeated fields, serde's path may end at the object that has the field.
     if let Some(name) = field_in_message(&message) {
@@ -153,11 +137,7 @@ fn explain(error: serde_path_to_error::Error<serde_json::Error>) -> Problem {
     if let Some(name) = missing {
         problem = problem.because(FieldCause::Missing { name });
     }
-    if field == "." {
-        problem
-    } else {
-        problem.at(field)
-    }
+    if field == "." { problem } else { problem.at(field) }
 }
 
 /// The field's name in a message like "unknown field `name`, expected ...".

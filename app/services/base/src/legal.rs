@@ -57,14 +57,11 @@ impl Statement {
         let given = given.trim();
         let is_word = !given.contains(char::is_whitespace);
         let is_page = |uri: Uri| {
-            matches!(uri.scheme_str(), Some("https" | "http"))
-                && uri.host().is_some_and(|host| !host.is_empty())
+            matches!(uri.scheme_str(), Some("https" | "http")) && uri.host().is_some_and(|host| !host.is_empty())
         };
         match given.split_once('@') {
             _ if given.is_empty() => Err("must not be empty: leave it out instead"),
-            _ if given.chars().count() > Self::CHARS_MAX => {
-                Err("must have at most 200000 characters")
-            }
+            _ if given.chars().count() > Self::CHARS_MAX => Err("must have at most 200000 characters"),
             _ if given.starts_with("https://") || given.starts_with("http://") => {
                 if is_word && given.parse().is_ok_and(is_page) {
                     Ok(Self::At(given.to_owned()))
@@ -72,14 +69,12 @@ impl Statement {
                     Err("is no valid address of a page")
                 }
             }
-            Some((name, host))
-                if is_word && given.is_ascii() && !name.is_empty() && host.contains('.') =>
-            {
+            Some((name, host)) if is_word && given.is_ascii() && !name.is_empty() && host.contains('.') => {
                 Ok(Self::At(format!("mailto:{given}")))
             }
-            _ if is_word => Err(
-                "must be the address of a page with https://, an e-mail address, or a text of several words",
-            ),
+            _ if is_word => {
+                Err("must be the address of a page with https://, an e-mail address, or a text of several words")
+            }
             _ => Ok(Self::Text(given.to_owned())),
         }
     }
@@ -114,11 +109,7 @@ impl Legal {
     }
 
     /// The links for a mail. Without the shop's address there are none to its own pages.
-    pub fn mail_links(
-        &self,
-        language: Language,
-        public_url: Option<&str>,
-    ) -> Vec<(&'static str, String)> {
+    pub fn mail_links(&self, language: Language, public_url: Option<&str>) -> Vec<(&'static str, String)> {
         let mut links = self.links(language, public_url.unwrap_or_default());
         links.retain(|(_, address)| !address.starts_with('/'));
         links

@@ -162,10 +162,7 @@ impl Writer<'_> {
             let parts = address.split_at_checked(start.len());
             parts.is_some_and(|(first, rest)| first.eq_ignore_ascii_case(start) && !rest.is_empty())
         };
-        if self.is_in_link
-            || address.len() > self.address_bytes_left
-            || CODE_SCHEMES.into_iter().any(begins_with)
-        {
+        if self.is_in_link || address.len() > self.address_bytes_left || CODE_SCHEMES.into_iter().any(begins_with) {
             return Element::Literal("");
         }
         self.flush();
@@ -190,9 +187,7 @@ impl Writer<'_> {
             }
             Some(Element::Inline(tag)) => self.out.html.extend(["</", tag, ">"]),
             Some(Element::Link(address, label_at)) => {
-                let shown = address
-                    .trim_start_matches("mailto:")
-                    .trim_start_matches("tel:");
+                let shown = address.trim_start_matches("mailto:").trim_start_matches("tel:");
                 match self.out.plain[label_at..].trim() {
                     "" => self.text(shown),
                     label if label == shown => {}

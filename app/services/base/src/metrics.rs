@@ -152,32 +152,16 @@ impl Metrics {
 
     pub fn register(&self, registry: &mut Registry) {
         let api = registry.sub_registry_with_prefix("usher_api");
-        api.register(
-            "requests",
-            "Answers by route and HTTP status",
-            self.answers.clone(),
-        );
-        api.register(
-            "refusals",
-            "Refusals by stable error code",
-            self.refusals.clone(),
-        );
-        api.register(
-            "shed",
-            "Requests shed for overload, by class",
-            self.shed.clone(),
-        );
+        api.register("requests", "Answers by route and HTTP status", self.answers.clone());
+        api.register("refusals", "Refusals by stable error code", self.refusals.clone());
+        api.register("shed", "Requests shed for overload, by class", self.shed.clone());
         api.register_with_unit(
             "request_duration",
             "Time from the head of a request to the head of its response, by route",
             Unit::Seconds,
             self.durations.clone(),
         );
-        api.register(
-            "queue_joins",
-            "People who joined waiting rooms",
-            self.joins.clone(),
-        );
+        api.register("queue_joins", "People who joined waiting rooms", self.joins.clone());
         api.register(
             "queue_join_batches",
             "Commands that added them, each a batch",
@@ -256,23 +240,14 @@ impl Metrics {
             "Steps of the retention job that failed; the next pass repeats them",
             self.retention_failures.clone(),
         );
-        api.register(
-            "panics",
-            "Requests that ended in a panic",
-            self.panics.clone(),
-        );
+        api.register("panics", "Requests that ended in a panic", self.panics.clone());
     }
 
     /// All metrics in the OpenMetrics text format.
     pub fn render(&self) -> String {
         let mut registry = Registry::default();
         self.register(&mut registry);
-        for register in self
-            .others
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .iter()
-        {
+        for register in self.others.lock().unwrap_or_else(PoisonError::into_inner).iter() {
             register(&mut registry);
         }
         let mut text = String::new();

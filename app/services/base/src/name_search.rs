@@ -90,12 +90,9 @@ impl NameSearch {
 fn patterns(padded: &str) -> impl Iterator<Item = (Match, &str)> {
     let word = padded.trim();
     let part = (!is_short(word)).then_some((Match::Part, word));
-    [
-        (Match::WholeWord, padded),
-        (Match::Prefix, padded.trim_end()),
-    ]
-    .into_iter()
-    .chain(part)
+    [(Match::WholeWord, padded), (Match::Prefix, padded.trim_end())]
+        .into_iter()
+        .chain(part)
 }
 
 fn is_short(word: &str) -> bool {

@@ -16,8 +16,8 @@ impl Origin {
     /// `None` for another scheme, and for a URL with credentials, a path, a query or a fragment.
     pub fn parse(text: &str) -> Option<Self> {
         let url = Url::parse(text).ok()?;
-        let is_bare = url[Position::BeforeUsername..Position::BeforeHost].is_empty()
-            && &url[Position::BeforePath..] == "/";
+        let is_bare =
+            url[Position::BeforeUsername..Position::BeforeHost].is_empty() && &url[Position::BeforePath..] == "/";
         (is_bare && matches!(url.scheme(), "http" | "https")).then_some(Self(url))
     }
 
@@ -26,8 +26,7 @@ impl Origin {
     pub fn parse_setting(text: &str) -> Option<Self> {
         let origin = Self::parse(text)?;
         let authority = text.strip_prefix(&origin.0[..Position::BeforeHost])?;
-        let is_plain =
-            |byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'.' | b'-' | b':' | b'[' | b']');
+        let is_plain = |byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'.' | b'-' | b':' | b'[' | b']');
         authority.bytes().all(is_plain).then_some(origin)
     }
 

@@ -67,12 +67,10 @@ pub struct IndexedChanges {
 pub fn subject_of(change: &Change) -> Option<u128> {
     match change {
         Change::OrderPaid { order, .. } | Change::TicketsMoved { order, .. } => Some(order.order.0),
-        Change::SaleRevoked(seat)
-        | Change::SeatReturned { seat, .. }
-        | Change::TicketResold { seat, .. } => Some(seat.leg.order.0),
-        Change::TicketRenewed { ticket, .. } | Change::TicketPassedOn { ticket, .. } => {
-            Some(ticket.0)
+        Change::SaleRevoked(seat) | Change::SeatReturned { seat, .. } | Change::TicketResold { seat, .. } => {
+            Some(seat.leg.order.0)
         }
+        Change::TicketRenewed { ticket, .. } | Change::TicketPassedOn { ticket, .. } => Some(ticket.0),
         _ => None,
     }
 }
@@ -87,28 +85,16 @@ pub enum HistoryError {
 /// A node's read model. Calls may read from a disk, so they must not run on an async worker thread.
 pub trait History: Send + Sync + 'static {
     /// Orders of a buyer.
-    fn orders_of(
-        &self,
-        buyer: BuyerId,
-        page: PageRequest<OrderId>,
-    ) -> Result<Listing<OrderLine>, HistoryError>;
+    fn orders_of(&self, buyer: BuyerId, page: PageRequest<OrderId>) -> Result<Listing<OrderLine>, HistoryError>;
 
     /// Tickets of a buyer.
-    fn tickets_of(
-        &self,
-        buyer: BuyerId,
-        page: PageRequest<TicketId>,
-    ) -> Result<Listing<Ticket>, HistoryError>;
+    fn tickets_of(&self, buyer: BuyerId, page: PageRequest<TicketId>) -> Result<Listing<Ticket>, HistoryError>;
 
     /// The changes of a shard whose [`subject_of`] is one of `subjects`.
     fn changes(&self, shard: ShardId, subjects: &[u128]) -> Result<IndexedChanges, HistoryError>;
 
     /// The audit records whose details contain an id, in any order. With `action`, only those of that kind.
-    fn audit_records(
-        &self,
-        id: u128,
-        action: Option<&str>,
-    ) -> Result<Vec<AuditRecord>, HistoryError>;
+    fn audit_records(&self, id: u128, action: Option<&str>) -> Result<Vec<AuditRecord>, HistoryError>;
 }
 
 /// Filled by the process when its read model is open.

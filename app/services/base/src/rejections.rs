@@ -22,10 +22,9 @@ fn code(rejection: Rejection) -> Code {
         Rejection::SalePaused => Code::SALE_PAUSED,
         Rejection::SaleClosed => Code::SALE_CLOSED,
         Rejection::Busy | Rejection::Overloaded | Rejection::DeliveryGap { .. } => Code::OVERLOADED,
-        Rejection::WrongShard
-        | Rejection::OrderUnknown
-        | Rejection::OrderNotOfBuyer
-        | Rejection::LegUnknown => Code::ORDER_UNKNOWN,
+        Rejection::WrongShard | Rejection::OrderUnknown | Rejection::OrderNotOfBuyer | Rejection::LegUnknown => {
+            Code::ORDER_UNKNOWN
+        }
         Rejection::OrderInvalid => Code::ORDER_INVALID,
         Rejection::SectionUnknown { .. } => Code::SECTION_UNKNOWN,
         Rejection::SeatUnknown { .. } => Code::SEAT_UNKNOWN,
@@ -50,9 +49,7 @@ fn code(rejection: Rejection) -> Code {
         Rejection::SeatNotAvailable { .. } => Code::SEAT_TAKEN,
         Rejection::NotEnoughSeats { .. } => Code::NOT_ENOUGH_SEATS,
         Rejection::VersionOld | Rejection::SealStale => Code::VERSION_CONFLICT,
-        Rejection::EventSealed | Rejection::OrderMayBeArchived | Rejection::Repairing => {
-            Code::NOT_READY
-        }
+        Rejection::EventSealed | Rejection::OrderMayBeArchived | Rejection::Repairing => Code::NOT_READY,
         Rejection::EventInUse => Code::EVENT_IN_USE,
         Rejection::TicketUnknown => Code::TICKET_UNKNOWN,
         Rejection::UnpaidOrdersMax { .. } => Code::TOO_MANY_UNPAID,
@@ -64,9 +61,7 @@ fn code(rejection: Rejection) -> Code {
         Rejection::PaymentSuspended => Code::PAYMENT_SUSPENDED,
         Rejection::RefundsMax => Code::FIELD_INVALID,
         Rejection::AreaNotOnSale { .. } => Code::AREA_NOT_ON_SALE,
-        Rejection::BankTransferUnavailable | Rejection::BankTransferSeatsMax { .. } => {
-            Code::BANK_TRANSFER_UNAVAILABLE
-        }
+        Rejection::BankTransferUnavailable | Rejection::BankTransferSeatsMax { .. } => Code::BANK_TRANSFER_UNAVAILABLE,
         Rejection::OrderAwaitsTransfer => Code::ORDER_AWAITS_TRANSFER,
         Rejection::NothingOwed => Code::NOTHING_OWED,
         Rejection::DoorsMax => Code::DOORS_MAX,
@@ -88,9 +83,7 @@ fn code(rejection: Rejection) -> Code {
         Rejection::ExemptionsFull => Code::EXEMPTIONS_MAX,
         Rejection::DrawNotLost => Code::DRAW_NOT_LOST,
         Rejection::DrawRosterDiffers | Rejection::DrawRoundDiffers => Code::DRAW_DIFFERS,
-        Rejection::BeaconRoundWrong { .. } | Rejection::BeaconSignatureWrong => {
-            Code::BEACON_VALUE_WRONG
-        }
+        Rejection::BeaconRoundWrong { .. } | Rejection::BeaconSignatureWrong => Code::BEACON_VALUE_WRONG,
     }
 }
 
@@ -108,15 +101,11 @@ pub fn problem(rejection: Rejection) -> Problem {
         Rejection::BeaconRoundWrong { expected } => problem.with("round", expected),
         Rejection::DrawRosterDiffers => problem.at("root"),
         Rejection::DrawRoundDiffers => problem.at("round"),
-        Rejection::BuyerSeatsMax { left } | Rejection::InstrumentSeatsMax { left } => {
-            problem.with("left", left)
-        }
+        Rejection::BuyerSeatsMax { left } | Rejection::InstrumentSeatsMax { left } => problem.with("left", left),
         Rejection::UnpaidOrdersMax { until } => problem.with("until", text::time(until)),
         Rejection::OrderSeatsMax { max } => problem.with("max", max),
         Rejection::AmountTooHigh { max } => problem.with("max", max.0),
-        Rejection::NotEnoughSeats { left } | Rejection::VoucherUsedUp { left } => {
-            problem.with("left", left)
-        }
+        Rejection::NotEnoughSeats { left } | Rejection::VoucherUsedUp { left } => problem.with("left", left),
         Rejection::PaymentAttemptsMax
         | Rejection::OrderClosed {
             why: CloseReason::Declined,
@@ -165,9 +154,7 @@ pub fn catalogue(rejection: CatalogueRejection) -> Problem {
         | CatalogueRejection::OrganizerSeatsMax { .. }
         | CatalogueRejection::ClusterSeatsMax { .. }
         | CatalogueRejection::ClusterSectionsMax { .. } => Code::EVENTS_MAX,
-        CatalogueRejection::EventSeatsMax { .. } | CatalogueRejection::DocumentInvalid => {
-            Code::FIELD_INVALID
-        }
+        CatalogueRejection::EventSeatsMax { .. } | CatalogueRejection::DocumentInvalid => Code::FIELD_INVALID,
         CatalogueRejection::DocumentsMax => Code::DOCUMENTS_MAX,
         CatalogueRejection::DocumentInUse => Code::DOCUMENT_IN_USE,
         CatalogueRejection::DocumentUnknown => Code::DOCUMENT_UNKNOWN,
@@ -190,9 +177,9 @@ pub fn catalogue(rejection: CatalogueRejection) -> Problem {
         CatalogueRejection::EventWasDeleted => Code::IDEMPOTENCY_KEY_REUSED,
         CatalogueRejection::EventOnSale => Code::EVENT_IN_USE,
         CatalogueRejection::EventArchived => Code::EVENT_ARCHIVED,
-        CatalogueRejection::EventInTransit
-        | CatalogueRejection::EventNotInstalled
-        | CatalogueRejection::SealStale => Code::NOT_READY,
+        CatalogueRejection::EventInTransit | CatalogueRejection::EventNotInstalled | CatalogueRejection::SealStale => {
+            Code::NOT_READY
+        }
         CatalogueRejection::ScannersMax | CatalogueRejection::KeysMax => Code::SCANNERS_MAX,
         // Only routes of the operators' listener (`server/src/admin/`) change nodes and keys.
         CatalogueRejection::NodeInvalid
@@ -245,9 +232,9 @@ pub fn people(rejection: PeopleRejection, now: Timestamp) -> Problem {
         PeopleRejection::TooManyInvitations { .. } => Code::TOO_MANY_INVITATIONS,
         PeopleRejection::StandbyClosed => Code::STANDBY_CLOSED,
         PeopleRejection::StandbyOffered => Code::STANDBY_OFFERED,
-        PeopleRejection::StandbyChanged
-        | PeopleRejection::InvoiceAddressChanged
-        | PeopleRejection::ConsentRevoked => Code::VERSION_CONFLICT,
+        PeopleRejection::StandbyChanged | PeopleRejection::InvoiceAddressChanged | PeopleRejection::ConsentRevoked => {
+            Code::VERSION_CONFLICT
+        }
         PeopleRejection::StandbyMax => Code::STANDBY_MAX,
         PeopleRejection::BankRecordChanged => Code::BANK_ENTRY_CHANGED,
         PeopleRejection::NotesMax => Code::NOTES_MAX,
@@ -255,8 +242,7 @@ pub fn people(rejection: PeopleRejection, now: Timestamp) -> Problem {
     };
     let problem = Problem::new(code, rejection.to_string());
     match rejection {
-        PeopleRejection::TooManyCodes { retry_at }
-        | PeopleRejection::TooManyInvitations { retry_at } => {
+        PeopleRejection::TooManyCodes { retry_at } | PeopleRejection::TooManyInvitations { retry_at } => {
             let seconds = retry_at.since_ms(now).div_ceil(1_000);
             problem.retry_after_s(u32::try_from(seconds).unwrap_or(u32::MAX))
         }

@@ -2,9 +2,7 @@
 
 /// Whether people can read the text, and it has no second line.
 pub fn is_line(text: &str, chars_max: usize) -> bool {
-    text.chars().count() <= chars_max
-        && !text.chars().any(char::is_control)
-        && charts::is_visible(text)
+    text.chars().count() <= chars_max && !text.chars().any(char::is_control) && charts::is_visible(text)
 }
 
 /// A text of several lines, which end with `\n`. `None` if it is too long, or has characters that cannot be shown.

@@ -113,9 +113,7 @@ async fn find_source(live: &Context, id: OrderId) -> Result<Option<Source>, Prob
 
 /// The debt that can go back. Under another suspension, such as that of a bank debit, it may have been paid already, and is left to a clerk.
 async fn debt(live: &Context, id: OrderId) -> Result<Money, Problem> {
-    live.backend
-        .catch_up(id.home(), live.config.limits.deadline)
-        .await?;
+    live.backend.catch_up(id.home(), live.config.limits.deadline).await?;
     live.read(id.home(), |ledger, _| {
         let open = ledger.suspensions_of(id).iter().filter(|it| it.is_open);
         let is_only_one = open.map(|it| it.cause).eq([SuspensionCause::Exchange]);
@@ -124,11 +122,7 @@ async fn debt(live: &Context, id: OrderId) -> Result<Money, Problem> {
     })
 }
 
-async fn refund_source(
-    context: &Context,
-    cancelled: OrderId,
-    source: Source,
-) -> Result<(), Problem> {
+async fn refund_source(context: &Context, cancelled: OrderId, source: Source) -> Result<(), Problem> {
     let Source { order, new, amount } = source;
     let command = Command::RefundExchange {
         order,
@@ -138,12 +132,7 @@ async fn refund_source(
         request: ((cancelled.0 >> 64) as u64 ^ cancelled.0 as u64).max(1),
     };
     let deadline = context.config.limits.deadline;
-    match context
-        .backend
-        .propose(order.home(), command, deadline)
-        .await?
-        .outcome
-    {
+    match context.backend.propose(order.home(), command, deadline).await?.outcome {
         Ok(_) => Ok(()),
         Err(why @ (Rejection::NothingOwed | Rejection::RefundsMax)) => {
             tracing::warn!(order = %cancelled, from = %order, %why, "exchanged money stays a debt");
@@ -153,12 +142,7 @@ async fn refund_source(
     }
 }
 
-async fn set_suspended(
-    context: &Context,
-    order: OrderId,
-    is_open: bool,
-    amount: Money,
-) -> Result<(), Problem> {
+async fn set_suspended(context: &Context, order: OrderId, is_open: bool, amount: Money) -> Result<(), Problem> {
     let command = Command::RecordSuspension(Box::new(RecordSuspension {
         order,
         id: SUSPENSION_ID.to_owned(),
@@ -170,12 +154,7 @@ async fn set_suspended(
         reported_at: Timestamp(0),
     }));
     let deadline = context.config.limits.deadline;
-    match context
-        .backend
-        .propose(order.home(), command, deadline)
-        .await?
-        .outcome
-    {
+    match context.backend.propose(order.home(), command, deadline).await?.outcome {
         // An order without room for another suspension keeps its debt.
         Ok(_) | Err(Rejection::PaymentStale | Rejection::PaymentAttemptsMax) => Ok(()),
         Err(why) => Err(rejections::problem(why)),

@@ -48,11 +48,7 @@ impl Access {
 
     fn add_staff(&mut self, people: &People, secrets: &PeopleSecrets) {
         for (id, person) in people.persons() {
-            let roles: Vec<&str> = person
-                .roles
-                .iter()
-                .map(|role| Role::of_staff(role).name())
-                .collect();
+            let roles: Vec<&str> = person.roles.iter().map(|role| Role::of_staff(role).name()).collect();
             if !roles.is_empty() {
                 let name = name_of(id, secrets.open(Purpose::Profile, &person.profile));
                 self.staff.push(format!("{name}: {}", roles.join(", ")));
@@ -66,15 +62,8 @@ impl Access {
             .flat_map(|(id, _)| people.houses_of(id))
             .map(|(house, _)| house);
         let of_events = catalogue.events().map(|event| HouseId(event.organizer));
-        let archived = catalogue
-            .archive()
-            .events()
-            .map(|event| HouseId(event.organizer));
-        for house in of_people
-            .chain(of_events)
-            .chain(archived)
-            .collect::<BTreeSet<_>>()
-        {
+        let archived = catalogue.archive().events().map(|event| HouseId(event.organizer));
+        for house in of_people.chain(of_events).chain(archived).collect::<BTreeSet<_>>() {
             for (id, role, member) in people.members(house) {
                 let name = name_of(id, secrets.open(Purpose::Member, &member.contact));
                 let (role, house) = (role_label(role), house_name(catalogue, house));
@@ -85,17 +74,15 @@ impl Access {
 
     fn add_programs(&mut self, catalogue: &Catalogue, now: Timestamp) {
         // Webhooks and scanners end with the key that has set them up.
-        let lasts = |key: Option<KeyId>| {
-            key.is_none_or(|id| catalogue.key(id).is_some_and(|it| it.is_valid_at(now)))
-        };
+        let lasts = |key: Option<KeyId>| key.is_none_or(|id| catalogue.key(id).is_some_and(|it| it.is_valid_at(now)));
         let is_valid = |key: &KeyRecord| key.is_valid_at(now) && lasts(key.set_up_by_key);
         for (id, record) in catalogue.keys().filter(|(_, record)| is_valid(record)) {
-            let event = record.event.map_or(String::new(), |event| {
-                format!(" for event {}", text::id(event.0))
-            });
-            let house = record.house.map_or(String::new(), |house| {
-                format!(" of {}", house_name(catalogue, house))
-            });
+            let event = record
+                .event
+                .map_or(String::new(), |event| format!(" for event {}", text::id(event.0)));
+            let house = record
+                .house
+                .map_or(String::new(), |house| format!(" of {}", house_name(catalogue, house)));
             let until = record
                 .expires_at
                 .map_or(String::new(), |end| format!(" until {}", text::time(end)));
@@ -117,10 +104,8 @@ impl Access {
         {
             // The URL can contain a token.
             let (id, house) = (text::id(webhook.id.0), house_name(catalogue, webhook.house));
-            self.webhooks.push(format!(
-                "{id} {:?} of {house}",
-                webhook.settings.description
-            ));
+            self.webhooks
+                .push(format!("{id} {:?} of {house}", webhook.settings.description));
         }
     }
 }
@@ -129,10 +114,7 @@ impl Access {
 fn name_of(person: BuyerId, contact: Option<impl AsRef<[u8]>>) -> String {
     let contact = contact.and_then(|plain| serde_json::from_slice::<Contact>(plain.as_ref()).ok());
     let name = contact.and_then(|it| it.email.filter(|email| !email.is_empty()).or(it.name));
-    name.map_or_else(
-        || format!("person {}", text::id(person.0)),
-        |name| format!("{name:?}"),
-    )
+    name.map_or_else(|| format!("person {}", text::id(person.0)), |name| format!("{name:?}"))
 }
 
 fn role_label(role: HouseRole) -> &'static str {
@@ -147,9 +129,7 @@ fn role_label(role: HouseRole) -> &'static str {
 }
 
 fn house_name(catalogue: &Catalogue, house: HouseId) -> String {
-    let known = catalogue
-        .house(house)
-        .filter(|known| !known.name.is_empty());
+    let known = catalogue.house(house).filter(|known| !known.name.is_empty());
     let name = known.map_or(String::new(), |known| format!(" {:?}", known.name));
     format!("house {}{name}", text::id(house.0))
 }
@@ -171,9 +151,7 @@ impl fmt::Display for Access {
              (docs/operators/restore.md, \"Check who has access\"):",
         )?;
         for (kind, lines) in kinds {
-            lines
-                .iter()
-                .try_for_each(|line| write!(f, "\n  {kind} {line}"))?;
+            lines.iter().try_for_each(|line| write!(f, "\n  {kind} {line}"))?;
         }
         Ok(())
     }

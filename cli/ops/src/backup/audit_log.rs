@@ -37,9 +37,7 @@ pub(super) async fn download(
     let mut from = 1;
     while from < end {
         let route = format!("/admin/backup/audit?from={from}&end={end}");
-        let piece = super::download::get(node, &route)
-            .await?
-            .unwrap_or_default();
+        let piece = super::download::get(node, &route).await?.unwrap_or_default();
         let Some(last) = decode(&piece, &path)?.pop() else {
             break;
         };
@@ -72,8 +70,7 @@ impl ClusterState {
     fn add_earlier_audit_records(&mut self, records: Vec<AuditRecord>) {
         let end = self.first_audit_number();
         let earlier = records.into_iter().filter(|record| record.number < end);
-        self.audit_records
-            .extend(earlier.map(|record| (record.number, record)));
+        self.audit_records.extend(earlier.map(|record| (record.number, record)));
     }
 
     /// Adds the earlier records from the chain's full backup.

@@ -14,9 +14,7 @@ use std::sync::Arc;
 use futures::StreamExt;
 use object_store::aws::AmazonS3Builder;
 use object_store::path::Path as Key;
-use object_store::{
-    GetOptions, GetRange, ObjectStore, ObjectStoreExt, RetryConfig, WriteMultipart,
-};
+use object_store::{GetOptions, GetRange, ObjectStore, ObjectStoreExt, RetryConfig, WriteMultipart};
 use server::config::BackupSettings;
 
 use super::bucket_versions::Versions;
@@ -55,9 +53,7 @@ impl S3Access {
         let invalid = |why: &str| format!("backup.s3_keys_file {}: {why}", path.display());
         let text = fs::read_to_string(path).map_err(|error| invalid(&error.to_string()))?;
         let [access_key, secret_key] = Vec::from_iter(text.split_whitespace())[..] else {
-            return Err(invalid(
-                "it needs two lines: the access key, and the secret key",
-            ));
+            return Err(invalid("it needs two lines: the access key, and the secret key"));
         };
         Ok(Some(Self {
             endpoint: settings.s3_endpoint.clone(),
@@ -73,9 +69,7 @@ impl S3Access {
     }
 
     fn allows_http(&self) -> bool {
-        self.endpoint
-            .as_ref()
-            .is_some_and(|it| it.starts_with("http://"))
+        self.endpoint.as_ref().is_some_and(|it| it.starts_with("http://"))
     }
 
     fn builder(&self) -> Result<AmazonS3Builder, String> {
@@ -130,17 +124,11 @@ impl Bucket {
         Self::build(url, access.builder()?.with_retry(retry), Some(access))
     }
 
-    fn build(
-        url: &str,
-        builder: AmazonS3Builder,
-        access: Option<&S3Access>,
-    ) -> Result<Self, String> {
+    fn build(url: &str, builder: AmazonS3Builder, access: Option<&S3Access>) -> Result<Self, String> {
         let rest = url.strip_prefix("s3://").unwrap_or_default();
         let (bucket, prefix) = rest.split_once('/').unwrap_or((rest, ""));
         if bucket.is_empty() {
-            return Err(format!(
-                "{url}: the bucket is missing. Write s3://BUCKET/NAME"
-            ));
+            return Err(format!("{url}: the bucket is missing. Write s3://BUCKET/NAME"));
         }
         // Fails if a provider is installed already, and any provider will do.
         #[allow(
@@ -152,9 +140,7 @@ impl Bucket {
         let store = store.with_http_connector(s3_transport::Connector).build();
         let store = store.map_err(|error| format!("{url}: {error}{}", remedy()))?;
         let versions = access.map(|it| Versions::new(store.clone(), it.allows_http()));
-        let versions = versions
-            .transpose()
-            .map_err(|error| format!("{url}: {error}"))?;
+        let versions = versions.transpose().map_err(|error| format!("{url}: {error}"))?;
         Ok(Self {
             versions: versions.map(Arc::new),
             bucket: bucket.to_owned(),
@@ -190,10 +176,7 @@ impl Bucket {
         let listed = listed.map_err(|error| self.failed(error))?;
         let folders = listed.common_prefixes.iter().filter_map(name_of);
         // Consoles represent a folder by an empty object with the folder's own name.
-        let objects = listed
-            .objects
-            .iter()
-            .filter(|it| it.location != self.prefix);
+        let objects = listed.objects.iter().filter(|it| it.location != self.prefix);
         let files = objects.filter_map(|it| Some((name_of(&it.location)?, it.size)));
         Ok((folders.collect(), files.collect()))
     }

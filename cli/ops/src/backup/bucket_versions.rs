@@ -39,11 +39,7 @@ impl Versions {
         let request = http::Request::delete(url.as_str()).body(HttpRequestBody::empty());
         let request = request.map_err(|error| error.to_string())?;
         let response = self.client.execute(request).await;
-        match response
-            .map_err(|error| error.to_string())?
-            .status()
-            .as_u16()
-        {
+        match response.map_err(|error| error.to_string())?.status().as_u16() {
             200..300 | 404 => Ok(true),
             status @ (400 | 401 | 403 | 405 | 501) => {
                 tracing::warn!(%key, status, "the bucket keeps an old version, which only its lifecycle rules can delete");

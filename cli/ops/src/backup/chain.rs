@@ -47,10 +47,7 @@ impl Chain {
         Self::open_with(dir, Backup::open_state)
     }
 
-    fn open_with(
-        dir: &Path,
-        open: fn(&Path) -> Result<Backup, BackupError>,
-    ) -> Result<Self, BackupError> {
+    fn open_with(dir: &Path, open: fn(&Path) -> Result<Backup, BackupError>) -> Result<Self, BackupError> {
         let mut backups = vec![open(dir)?];
         while let Some(previous) = backups[backups.len() - 1].manifest.previous.clone() {
             let later = &backups[backups.len() - 1];
@@ -102,9 +99,7 @@ impl Chain {
     pub fn files(&self) -> Files {
         let files = self.backups.iter().flat_map(|backup| {
             let parts = backup.manifest.files.iter();
-            parts.filter_map(|part| {
-                Some((manifest::blob_key(&part.file)?, backup.dir.join(&part.file)))
-            })
+            parts.filter_map(|part| Some((manifest::blob_key(&part.file)?, backup.dir.join(&part.file))))
         });
         files.collect()
     }

@@ -35,9 +35,7 @@ impl ClusterState {
             audit_records: BTreeMap::new(),
         };
         let machine: Box<dyn Machine> = Box::new(machine);
-        state
-            .groups
-            .insert(SYSTEM_GROUP, OfflineReplica::empty(machine));
+        state.groups.insert(SYSTEM_GROUP, OfflineReplica::empty(machine));
         for shard in 1..=u32::from(shards) {
             let machine = state.reset(shard);
             state.groups.insert(shard, OfflineReplica::empty(machine));
@@ -46,12 +44,7 @@ impl ClusterState {
     }
 
     /// Replaces a group's state by that of a snapshot file.
-    pub fn load_snapshot(
-        &mut self,
-        cluster: u128,
-        group: u32,
-        file: Bytes,
-    ) -> Result<(), OfflineReplicaError> {
+    pub fn load_snapshot(&mut self, cluster: u128, group: u32, file: Bytes) -> Result<(), OfflineReplicaError> {
         let machine = self.reset(group);
         let replica = OfflineReplica::from_snapshot_file(cluster, group, file, machine)?;
         self.groups.insert(group, replica);
@@ -151,9 +144,7 @@ impl ClusterState {
     pub fn violations(&self) -> Vec<Violation> {
         let ledgers = self.replicas.ledgers.iter();
         let violations = ledgers.filter_map(|(shard, ledger)| {
-            let violation = ledger
-                .read(|ledger, _, _| ledger.check_invariants())
-                .err()?;
+            let violation = ledger.read(|ledger, _, _| ledger.check_invariants()).err()?;
             Some(Violation {
                 shard: shard.0,
                 invariant: violation.invariant.to_owned(),

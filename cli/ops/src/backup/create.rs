@@ -28,8 +28,7 @@ use super::cluster_state::ClusterState;
 use super::files::missing_file;
 use super::log_file::{self, Reader};
 use super::manifest::{
-    self, FORMAT, FORMAT_WITH_FILES, FORMAT_WITHOUT_FILES, GroupRecord, Manifest, MissingFile,
-    Part, Previous,
+    self, FORMAT, FORMAT_WITH_FILES, FORMAT_WITHOUT_FILES, GroupRecord, Manifest, MissingFile, Part, Previous,
 };
 use super::sources::{CommitIndexes, Nodes};
 use super::{BackupError, audit_log, cut, digest};
@@ -66,11 +65,7 @@ const ATTEMPTS_MAX: usize = 5;
 ///
 /// # Errors
 /// After any error `dir` is as it was before.
-pub async fn create(
-    dir: &Path,
-    addresses: &[String],
-    since: Option<&Path>,
-) -> Result<Created, BackupError> {
+pub async fn create(dir: &Path, addresses: &[String], since: Option<&Path>) -> Result<Created, BackupError> {
     let previous = since.map(Chain::open_state).transpose()?;
     if let Some(previous) = &previous {
         let parent_of = |dir: &Path| -> Option<PathBuf> {
@@ -135,11 +130,7 @@ fn remove_files(dir: &Path) {
 }
 
 /// Starts again, with the next node first, if a node fails during the download.
-async fn take_from_any(
-    dir: &Path,
-    addresses: &[String],
-    previous: Option<Chain>,
-) -> Result<Created, BackupError> {
+async fn take_from_any(dir: &Path, addresses: &[String], previous: Option<Chain>) -> Result<Created, BackupError> {
     let nodes = Nodes::new(addresses)?;
     let mut retries = addresses.len();
     loop {
@@ -176,9 +167,9 @@ async fn take(
             // A repaired shard may continue another copy than the saved one.
             Err("a shard has a majority again since the previous backup".to_owned())
         } else {
-            download_since(dir, nodes, chain).await?.map_err(|group| {
-                format!("the log of group {group} no longer reaches back to the previous backup")
-            })
+            download_since(dir, nodes, chain)
+                .await?
+                .map_err(|group| format!("the log of group {group} no longer reaches back to the previous backup"))
         };
         match since {
             Ok(complete) => download = Some(complete),
@@ -220,18 +211,14 @@ async fn take(
         groups.map(|group| group.next()).sum()
     };
     let required_entries = entries(&state);
-    cut::make_consistent(&mut state, &remaining)
-        .map_err(|error| BackupError::Inconsistent(error.to_string()))?;
-    if state.shards_in_catalogue() != required.view.shards
-        || state.groups.len() != required.groups.len()
-    {
+    cut::make_consistent(&mut state, &remaining).map_err(|error| BackupError::Inconsistent(error.to_string()))?;
+    if state.shards_in_catalogue() != required.view.shards || state.groups.len() != required.groups.len() {
         let why = "shards were added during the backup: take it again";
         return Err(BackupError::Cluster(why.to_owned()));
     }
     chain::check_consistency(&state, &lost_shards)?;
 
-    let (files, missing_files) =
-        download_files(dir, nodes, previous.as_ref(), &state, used).await?;
+    let (files, missing_files) = download_files(dir, nodes, previous.as_ref(), &state, used).await?;
     let source = &nodes.clients[sources.groups[&SYSTEM_GROUP].node];
     let audit_log = match previous {
         Some(_) => None,
@@ -278,11 +265,7 @@ async fn take(
     })
 }
 
-async fn download_full(
-    dir: &Path,
-    nodes: &Nodes,
-    sources: &CommitIndexes,
-) -> Result<Download, BackupError> {
+async fn download_full(dir: &Path, nodes: &Nodes, sources: &CommitIndexes) -> Result<Download, BackupError> {
     for _ in 0..ATTEMPTS_MAX {
         if let Some(download) = try_download_full(dir, nodes, sources).await? {
             return Ok(download);
@@ -335,11 +318,7 @@ async fn try_download_full(
 }
 
 /// `Err(group)`: the log of this group no longer reaches back to the previous backup.
-async fn download_since(
-    dir: &Path,
-    nodes: &Nodes,
-    previous: &Chain,
-) -> Result<Result<Download, u32>, BackupError> {
+async fn download_since(dir: &Path, nodes: &Nodes, previous: &Chain) -> Result<Result<Download, u32>, BackupError> {
     let (required, limit) = (nodes.commit_indexes().await?, nodes.commit_indexes().await?);
     let mut first_entries = BTreeMap::new();
     for record in &previous.newest().manifest.groups {
@@ -396,10 +375,7 @@ fn apply_log(
     let (mut remaining, mut noted) = (Vec::new(), None);
     while let Some(entry) = log.next()? {
         if group == SYSTEM_GROUP {
-            let revision = state
-                .replicas
-                .catalogue
-                .read(|catalogue, _, _| catalogue.revision());
+            let revision = state.replicas.catalogue.read(|catalogue, _, _| catalogue.revision());
             if noted.replace(revision) != Some(revision) {
                 used.extend(referenced(&state.replicas));
             }
@@ -431,11 +407,7 @@ fn finish_group(
     let part = |file: String| {
         let path = dir.join(&file);
         let (bytes, sha256) = digest::of_file(&path).map_err(BackupError::file(&path))?;
-        Ok::<_, BackupError>(Part {
-            file,
-            bytes,
-            sha256,
-        })
+        Ok::<_, BackupError>(Part { file, bytes, sha256 })
     };
     let snapshot = has_snapshot.then(|| part(manifest::snapshot_file(group)));
     Ok(GroupRecord {

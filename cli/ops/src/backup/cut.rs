@@ -37,17 +37,9 @@ use super::cluster_state::ClusterState;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dependency {
     /// Shard `to` has received message `number`: shard `from` has sent it.
-    MessageSent {
-        from: ShardId,
-        to: ShardId,
-        number: u64,
-    },
+    MessageSent { from: ShardId, to: ShardId, number: u64 },
     /// Shard `from` has the acknowledgement of message `number`: shard `to` has received it.
-    MessageReceived {
-        from: ShardId,
-        to: ShardId,
-        number: u64,
-    },
+    MessageReceived { from: ShardId, to: ShardId, number: u64 },
     /// A shard has this version of an event: the catalogue has it, too, live or archived, or has deleted the event.
     EventInCatalogue { event: EventId, version: u64 },
     /// The catalogue records that a shard has this version of an event: the shard has it, or has removed the event, or has dropped it
@@ -67,11 +59,7 @@ pub enum Dependency {
     },
     /// The home shard has redeemed a pass: the waiting room of the event or phase, in `shard`, has admitted the buyer with
     /// this index.
-    BuyerAdmitted {
-        event: EventId,
-        shard: ShardId,
-        index: u64,
-    },
+    BuyerAdmitted { event: EventId, shard: ShardId, index: u64 },
     /// Shard `known_in` has an order or a count of a buyer or a card: their registrar, `shard`, has applied their claim.
     HomeClaimed {
         event: EventId,
@@ -87,11 +75,7 @@ pub enum Dependency {
         mark: ArchiveMark,
     },
     /// The catalogue has archived an event with this seal: the shard has accepted the seal.
-    EventSealed {
-        event: EventId,
-        shard: ShardId,
-        seal: u64,
-    },
+    EventSealed { event: EventId, shard: ShardId, seal: u64 },
 }
 
 impl Dependency {
@@ -117,15 +101,11 @@ impl Dependency {
             Self::MessageReceived { from, .. } => Some(from.0.into()),
             Self::EventInCatalogue { event, version } => {
                 let mut shards = replicas.ledgers.iter();
-                let found = shards.find(|(_, shard)| {
-                    shard.read(|ledger, _, _| has_event(ledger, event, version))
-                });
+                let found = shards.find(|(_, shard)| shard.read(|ledger, _, _| has_event(ledger, event, version)));
                 found.map(|(shard, _)| shard.0.into())
             }
             Self::EventInstalled { .. } | Self::EventSealed { .. } => Some(SYSTEM_GROUP),
-            Self::OrderOpened { shard, .. } | Self::MarkInCatalogue { shard, .. } => {
-                Some(shard.0.into())
-            }
+            Self::OrderOpened { shard, .. } | Self::MarkInCatalogue { shard, .. } => Some(shard.0.into()),
             Self::LegHeld { leg, .. } => Some(leg.order.home().0.into()),
             Self::HomeClaimed { known_in, .. } => Some(known_in.0.into()),
             Self::BuyerAdmitted { .. } => None,
@@ -153,55 +133,42 @@ impl Dependency {
             Self::MessageReceived { from, to, number } => {
                 in_shard(to, &|ledger| ledger.received_through(from) >= number)
             }
-            Self::EventInCatalogue { event, version } => {
-                replicas.catalogue.read(|catalogue, _, _| {
-                    let record = catalogue.event(event);
-                    let archived = catalogue.archive().event(event);
-                    record.is_some_and(|record| record.plan.version >= version)
-                        || archived.is_some_and(|archived| archived.version >= version)
-                        || catalogue.is_deleted(event)
+            Self::EventInCatalogue { event, version } => replicas.catalogue.read(|catalogue, _, _| {
+                let record = catalogue.event(event);
+                let archived = catalogue.archive().event(event);
+                record.is_some_and(|record| record.plan.version >= version)
+                    || archived.is_some_and(|archived| archived.version >= version)
+                    || catalogue.is_deleted(event)
+            }),
+            Self::EventInstalled { event, shard, version } => {
+                in_shard(shard, &|ledger| match ledger.archive_mark(event) {
+                    Some(ArchiveMark {
+                        seal,
+                        state: MarkState::Dropped,
+                    }) => replicas
+                        .catalogue
+                        .read(|catalogue, _, _| catalogue.event(event).is_none() || !has_ended(catalogue, event, seal)),
+                    _ => has_event(ledger, event, version) || ledger.has_removed(event),
                 })
             }
-            Self::EventInstalled {
-                event,
-                shard,
-                version,
-            } => in_shard(shard, &|ledger| match ledger.archive_mark(event) {
-                Some(ArchiveMark {
-                    seal,
-                    state: MarkState::Dropped,
-                }) => replicas.catalogue.read(|catalogue, _, _| {
-                    catalogue.event(event).is_none() || !has_ended(catalogue, event, seal)
-                }),
-                _ => has_event(ledger, event, version) || ledger.has_removed(event),
-            }),
             Self::MarkInCatalogue { event, mark, .. } => replicas
                 .catalogue
                 .read(|catalogue, _, _| has_led_to(catalogue, event, mark)),
             Self::EventSealed { event, shard, seal } => in_shard(shard, &|ledger| {
-                ledger
-                    .archive_mark(event)
-                    .is_some_and(|mark| mark.seal >= seal)
+                ledger.archive_mark(event).is_some_and(|mark| mark.seal >= seal)
             }),
             Self::HomeClaimed {
-                event,
-                shard,
-                claimant,
-                ..
+                event, shard, claimant, ..
             } => in_shard(shard, &|ledger| {
                 ledger.home_of(event, claimant).is_some() || ledger.has_removed(event)
             }),
             Self::OrderOpened { leg, shard } => in_shard(leg.order.home(), &|home| {
                 has_order(home, leg.order) || is_releasing(home, leg, shard)
             }),
-            Self::LegHeld {
-                shard, generation, ..
-            } => in_shard(shard, &|ledger| ledger.seats().marks().0 >= generation),
-            Self::BuyerAdmitted {
-                event,
-                shard,
-                index,
-            } => in_shard(shard, &|ledger| {
+            Self::LegHeld { shard, generation, .. } => {
+                in_shard(shard, &|ledger| ledger.seats().marks().0 >= generation)
+            }
+            Self::BuyerAdmitted { event, shard, index } => in_shard(shard, &|ledger| {
                 let room = ledger.waiting_room(event);
                 room.is_some_and(|room| room.is_admitted(index))
             }),
@@ -223,8 +190,8 @@ fn has_ended(catalogue: &Catalogue, event: EventId, seal: u64) -> bool {
 /// See [`Dependency::MarkInCatalogue`]. An open mark implies no `Cancel`, because a message can break a seal.
 fn has_led_to(catalogue: &Catalogue, event: EventId, mark: ArchiveMark) -> bool {
     let archive = catalogue.archive();
-    let is_archived = archive.status(event) == ArchiveStatus::Archived
-        && archive.event(event).is_some_and(|it| it.seal == mark.seal);
+    let is_archived =
+        archive.status(event) == ArchiveStatus::Archived && archive.event(event).is_some_and(|it| it.seal == mark.seal);
     archive.last_seal() >= mark.seal
         && match mark.state {
             MarkState::Sealed => true,
@@ -263,11 +230,7 @@ impl fmt::Display for Dependency {
                 "a shard has version {version} of event {}, which the catalogue does not have",
                 uuid::Uuid::from_u128(event.0)
             ),
-            Self::EventInstalled {
-                event,
-                shard,
-                version,
-            } => write!(
+            Self::EventInstalled { event, shard, version } => write!(
                 f,
                 "the catalogue records version {version} of event {} in shard {shard}, which does not have it",
                 uuid::Uuid::from_u128(event.0)
@@ -324,13 +287,7 @@ pub fn unmet_dependencies(replicas: &Replicas) -> Vec<Dependency> {
     let mut found = Vec::new();
     replicas.catalogue.read(|catalogue, _, _| {
         let installed = catalogue.installed().filter(|(.., version)| *version > 0);
-        found.extend(
-            installed.map(|(event, shard, version)| Dependency::EventInstalled {
-                event,
-                shard,
-                version,
-            }),
-        );
+        found.extend(installed.map(|(event, shard, version)| Dependency::EventInstalled { event, shard, version }));
         for archived in catalogue.archive().events() {
             let (event, seal) = (archived.event, archived.seal);
             let shards = archived.contents.shards.iter();
@@ -348,9 +305,7 @@ pub fn unmet_dependencies(replicas: &Replicas) -> Vec<Dependency> {
         }
     }
     for (shard, replica) in replicas.ledgers.iter() {
-        replica.read(|ledger, _, _| {
-            add_dependencies_of(shard, ledger, replicas, &dropped, &mut found)
-        });
+        replica.read(|ledger, _, _| add_dependencies_of(shard, ledger, replicas, &dropped, &mut found));
     }
     found.retain(|dependency| !dependency.is_met(replicas));
     found
@@ -396,10 +351,7 @@ fn add_dependencies_of(
         let home = leg.key.order.home();
         home != shard && !prepared.contains(&leg.key) && !dropped.contains(&(home, leg.event))
     });
-    found.extend(foreign.map(|leg| Dependency::OrderOpened {
-        leg: leg.key,
-        shard,
-    }));
+    found.extend(foreign.map(|leg| Dependency::OrderOpened { leg: leg.key, shard }));
     for order in ledger.orders() {
         for held in order.held_legs() {
             let part = &order.legs[usize::from(held.leg)];
@@ -437,11 +389,7 @@ pub(crate) fn admitted_by<'a>(home: &'a Ledger, order: &Order) -> Option<(&'a Ev
 }
 
 /// Without its claim, a restored buyer or card could get a second home, and a second purchase limit.
-fn add_claims_of(
-    ledger: &Ledger,
-    dropped: &BTreeSet<(ShardId, EventId)>,
-    found: &mut Vec<Dependency>,
-) {
+fn add_claims_of(ledger: &Ledger, dropped: &BTreeSet<(ShardId, EventId)>, found: &mut Vec<Dependency>) {
     for (event, claimant) in ledger.claimants() {
         let Some(plan) = ledger.event(event).map(|it| &it.plan) else {
             continue;
@@ -449,8 +397,7 @@ fn add_claims_of(
         // An event of an earlier release has payments without claims.
         let is_claimed = plan.rules.claimed_homes || ledger.home_of(event, claimant).is_some();
         let shard = registrar(plan, claimant);
-        if is_claimed && fixed_home(plan, claimant).is_none() && !dropped.contains(&(shard, event))
-        {
+        if is_claimed && fixed_home(plan, claimant).is_none() && !dropped.contains(&(shard, event)) {
             found.push(Dependency::HomeClaimed {
                 event,
                 shard,

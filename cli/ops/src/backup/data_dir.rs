@@ -97,11 +97,7 @@ pub fn check_not_interrupted(dir: &Path) -> Result<(), BackupError> {
 }
 
 /// Records durably that an operator resumes the restored cluster with this id. The node does so when it starts.
-pub(super) fn mark_reconciled(
-    dir: &Path,
-    cluster: uuid::Uuid,
-    force: bool,
-) -> Result<(), BackupError> {
+pub(super) fn mark_reconciled(dir: &Path, cluster: uuid::Uuid, force: bool) -> Result<(), BackupError> {
     let path = dir.join(RECONCILED_FILE);
     let lines = format!("{cluster}\n{}", if force { "force\n" } else { "" });
     server::durable_file::replace(&path, lines.as_bytes()).map_err(BackupError::file(&path))

@@ -39,19 +39,12 @@ impl Nodes {
                 Err(_) => Some(format!("{}: no answer", client.name())),
             }
         });
-        let errors = futures::future::join_all(reports)
-            .await
-            .into_iter()
-            .flatten();
+        let errors = futures::future::join_all(reports).await.into_iter().flatten();
         errors.chain(self.unresolved.iter().cloned()).collect()
     }
 
     /// Makes a node keep a group's newest snapshot file open until it is downloaded.
-    pub(super) async fn open_snapshot(
-        &self,
-        node: usize,
-        group: u32,
-    ) -> Result<BaseView, BackupError> {
+    pub(super) async fn open_snapshot(&self, node: usize, group: u32) -> Result<BaseView, BackupError> {
         let path = format!("/admin/backup/base?group={group}");
         Ok(self.clients[node].get_json(&path).await?)
     }
@@ -84,25 +77,16 @@ impl Nodes {
 
     /// Writes an archived event, a hall plan or a picture into a backup's directory, from the first node that sends it intact.
     /// `None`: the nodes that have answered, and their peers, do not have it.
-    pub(super) async fn download_file(
-        &self,
-        key: BlobKey,
-        dir: &Path,
-    ) -> Result<Option<Part>, BackupError> {
+    pub(super) async fn download_file(&self, key: BlobKey, dir: &Path) -> Result<Option<Part>, BackupError> {
         let file = manifest::blob_file(key);
         let path = dir.join(&file);
         let (mut is_gone, mut failure) = (false, None);
         for (_, client) in self.by_preference() {
             match get_file(client, key, &path).await {
                 Ok(true) => {
-                    let (bytes, sha256) =
-                        digest::of_file(&path).map_err(BackupError::file(&path))?;
+                    let (bytes, sha256) = digest::of_file(&path).map_err(BackupError::file(&path))?;
                     if is_hash_of(key, &sha256) {
-                        return Ok(Some(Part {
-                            file,
-                            bytes,
-                            sha256,
-                        }));
+                        return Ok(Some(Part { file, bytes, sha256 }));
                     }
                     failure = Some(client.unexpected(format!("a damaged copy of {key}")));
                 }

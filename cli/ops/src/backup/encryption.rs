@@ -56,20 +56,12 @@ impl Keys {
         let invalid = |why: &str| BackupError::Invalid(format!("{}: {why}", path.display()));
         let text = fs::read_to_string(path).map_err(|error| invalid(&error.to_string()))?;
         let keys = text.split_whitespace().map(server::root_secret::parse_hex);
-        let keys = keys
-            .collect::<Option<Vec<_>>>()
-            .filter(|keys| !keys.is_empty());
-        keys.map(Self).ok_or_else(|| {
-            invalid("each line must be a key of 64 hex digits, as from `openssl rand -hex 32`")
-        })
+        let keys = keys.collect::<Option<Vec<_>>>().filter(|keys| !keys.is_empty());
+        keys.map(Self)
+            .ok_or_else(|| invalid("each line must be a key of 64 hex digits, as from `openssl rand -hex 32`"))
     }
 
-    pub(super) fn encrypt(
-        &self,
-        name: &str,
-        from: &mut dyn Read,
-        to: &mut dyn Write,
-    ) -> io::Result<()> {
+    pub(super) fn encrypt(&self, name: &str, from: &mut dyn Read, to: &mut dyn Write) -> io::Result<()> {
         let mut salt = [0; SALT_BYTES];
         let filled = SystemRandom::new().fill(&mut salt);
         filled.map_err(|_| io::Error::other("the system provides no random bytes"))?;
@@ -89,12 +81,7 @@ impl Keys {
     }
 
     /// After an error, the caller must discard what was written.
-    pub(super) fn decrypt(
-        &self,
-        name: &str,
-        from: &mut dyn Read,
-        to: &mut dyn Write,
-    ) -> Result<(), DecryptError> {
+    pub(super) fn decrypt(&self, name: &str, from: &mut dyn Read, to: &mut dyn Write) -> Result<(), DecryptError> {
         let header = read_up_to(from, MAGIC.len() + SALT_BYTES + CHECK_BYTES)?;
         let header = header
             .strip_prefix(MAGIC)
@@ -173,10 +160,7 @@ mod tests {
             let plain = vec![7; length];
             assert_eq!(encrypt(&plain).len() as u64, encrypted_bytes(length as u64));
             assert!(decrypt("a", &encrypt(&plain)).expect("intact") == plain);
-            assert!(
-                encrypt(&plain) != encrypt(&plain),
-                "each file has its own key"
-            );
+            assert!(encrypt(&plain) != encrypt(&plain), "each file has its own key");
         }
     }
 

@@ -29,9 +29,7 @@ impl ErasedPeople {
     /// The present list of a running cluster.
     pub async fn fetch(admin: &str) -> Result<Self, BackupError> {
         let client = AdminClient::new(admin)?;
-        Ok(Self(
-            client.get_json("/admin/erased?revocations=true").await?,
-        ))
+        Ok(Self(client.get_json("/admin/erased?revocations=true").await?))
     }
 
     /// Reads a list that [`Self::write`] wrote. `none` is an empty one.
@@ -74,13 +72,8 @@ impl ErasedPeople {
     }
 
     /// Erases these people and revokes these consents in a state that was read from a backup.
-    pub(super) fn apply(
-        &self,
-        state: &mut ClusterState,
-        secrets: &PeopleSecrets,
-    ) -> Result<(), BackupError> {
-        let invalid =
-            || BackupError::Invalid("the list of erased people has an invalid entry".to_owned());
+    pub(super) fn apply(&self, state: &mut ClusterState, secrets: &PeopleSecrets) -> Result<(), BackupError> {
+        let invalid = || BackupError::Invalid("the list of erased people has an invalid entry".to_owned());
         let id = |id: &str| text::parse_id(id).ok_or_else(invalid);
         let (mut erased, mut revoked) = (Vec::new(), Vec::new());
         for entry in &self.0 {
@@ -140,8 +133,7 @@ fn corrections(
             if let Some(plain) = secrets.open(Purpose::MailTo, &file.mail_to)
                 && let Ok(entered) = serde_json::from_slice::<MailTo>(&plain)
                 && (entered.is_erased
-                    || Address::parse(&entered.email)
-                        .is_some_and(|it| secrets.person_id(&it) != person))
+                    || Address::parse(&entered.email).is_some_and(|it| secrets.person_id(&it) != person))
                 && let Some(house) = house_of_clerk(order)
             {
                 let store = PeopleCommand::SetMailTo {

@@ -9,9 +9,7 @@ use crate::admin_client::AdminError;
 
 #[derive(Debug, thiserror::Error)]
 pub enum BackupError {
-    #[error(
-        "{0}: not a backup, or an incomplete one: it has no manifest. Use another backup or take a new one"
-    )]
+    #[error("{0}: not a backup, or an incomplete one: it has no manifest. Use another backup or take a new one")]
     NoManifest(PathBuf),
     #[error("{path}: {reason}. Use another backup")]
     Manifest { path: PathBuf, reason: String },
@@ -48,10 +46,7 @@ pub enum BackupError {
     #[error("{0}")]
     Invalid(String),
     #[error("{path}: {source}")]
-    File {
-        path: PathBuf,
-        source: std::io::Error,
-    },
+    File { path: PathBuf, source: std::io::Error },
     #[error("cannot write the data directory {path}: {source}")]
     WriteDataDir { path: PathBuf, source: StorageError },
     /// The nodes, the payment provider or the object store did not deliver what was requested.

@@ -58,10 +58,7 @@ pub(super) fn missing_file(state: &ClusterState, key: BlobKey) -> MissingFile {
 
 impl Files {
     /// For each key, the first intact copy in these data directories. Keys without one are left out.
-    pub(crate) fn in_data_dirs(
-        dirs: &[PathBuf],
-        keys: impl IntoIterator<Item = BlobKey>,
-    ) -> Result<Self, BackupError> {
+    pub(crate) fn in_data_dirs(dirs: &[PathBuf], keys: impl IntoIterator<Item = BlobKey>) -> Result<Self, BackupError> {
         let mut files = Self::default();
         for key in keys {
             for path in dirs.iter().map(|dir| dir.join(key.to_string())) {
@@ -88,10 +85,7 @@ impl Files {
     }
 
     /// Those of `keys` of which there is no copy.
-    pub(crate) fn missing<'a>(
-        &'a self,
-        keys: &'a BTreeSet<BlobKey>,
-    ) -> impl Iterator<Item = BlobKey> + 'a {
+    pub(crate) fn missing<'a>(&'a self, keys: &'a BTreeSet<BlobKey>) -> impl Iterator<Item = BlobKey> + 'a {
         keys.iter().copied().filter(|key| !self.contains(*key))
     }
 

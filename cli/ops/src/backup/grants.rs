@@ -57,11 +57,7 @@ impl Membership {
     fn shared_with(&self, later: &Self) -> Option<Self> {
         use HouseRole::{Cashier, Gate, Numbers};
         let is_shared = |task: Task| task.is_of(self.role) && task.is_of(later.role);
-        let fits = |role: &HouseRole| {
-            Task::ALL
-                .iter()
-                .all(|it| !it.is_of(*role) || is_shared(*it))
-        };
+        let fits = |role: &HouseRole| Task::ALL.iter().all(|it| !it.is_of(*role) || is_shared(*it));
         let roles = [self.role, later.role, Cashier, Gate, Numbers];
         // No events means all of them.
         let mut events = if self.events.is_empty() {
@@ -105,10 +101,7 @@ fn receiver_hash(webhook: &Subscription) -> u64 {
 
 fn recipient_hash(scope: SettlementScope, recipient: &Recipient) -> u64 {
     let person = recipient.person.0.to_be_bytes();
-    short_hash(
-        scope.event.0,
-        &[&person[..], &[scope.is_tour.into()]].concat(),
-    )
+    short_hash(scope.event.0, &[&person[..], &[scope.is_tour.into()]].concat())
 }
 
 impl Grants {
@@ -125,20 +118,17 @@ impl Grants {
         });
         let settlement_recipients = state.replicas.catalogue.read(|catalogue, _, _| {
             let lists = catalogue.settlement_mails();
-            let hashes =
-                lists.flat_map(|(scope, all)| all.iter().map(move |it| recipient_hash(scope, it)));
+            let hashes = lists.flat_map(|(scope, all)| all.iter().map(move |it| recipient_hash(scope, it)));
             Some(hashes.collect())
         });
         state.replicas.people.read(|people, _, _| {
             let roles = people.persons().map(|(id, it)| (id.0, it.roles.bits()));
-            let members = people
-                .all_members()
-                .map(|(house, person, role, member)| Membership {
-                    house: house.0,
-                    person: person.0,
-                    role,
-                    events: member.events.iter().map(|event| event.0).collect(),
-                });
+            let members = people.all_members().map(|(house, person, role, member)| Membership {
+                house: house.0,
+                person: person.0,
+                role,
+                events: member.events.iter().map(|event| event.0).collect(),
+            });
             let (mut passkeys, mut sessions) = (BTreeSet::new(), BTreeSet::new());
             for (id, person) in people.persons() {
                 passkeys.extend(person.passkeys.iter().map(|it| short_hash(id.0, &it.id)));
@@ -213,12 +203,7 @@ impl Grants {
             for (member, _) in list.withdrawals(&members) {
                 kept_admins.insert((HouseId(member.house), BuyerId(member.person)));
             }
-            kept_admins.extend(
-                state
-                    .replicas
-                    .people
-                    .read(|people, _, _| list.former_founders(people)),
-            );
+            kept_admins.extend(state.replicas.people.read(|people, _, _| list.former_founders(people)));
         }
         // Last, because a change of staff roles unlocks.
         for &(house, person) in &kept_admins {
@@ -232,12 +217,9 @@ impl Grants {
         let houses = BTreeSet::from_iter(self.members.iter().map(|it| HouseId(it.house)));
         let founders = people.persons().map(|(id, _)| (people.own_house(id), id));
         let former = founders.filter(|&(house, person)| {
-            let is_admin = |it: &Membership| {
-                (it.house, it.person, it.role) == (house.0, person.0, HouseRole::Everything)
-            };
-            houses.contains(&house)
-                && people.members(house).next().is_none()
-                && !self.members.iter().any(is_admin)
+            let is_admin =
+                |it: &Membership| (it.house, it.person, it.role) == (house.0, person.0, HouseRole::Everything);
+            houses.contains(&house) && people.members(house).next().is_none() && !self.members.iter().any(is_admin)
         });
         former.collect()
     }
@@ -245,8 +227,7 @@ impl Grants {
     /// The commands that disable the webhooks that this list lacks, or has with another URL. An admin can enable them again.
     fn disablings(&self, catalogue: &Catalogue) -> Vec<CatalogueCommand> {
         let all = catalogue.subscriptions().values();
-        let withdrawn =
-            all.filter(|it| it.is_enabled() && !self.webhooks.contains(&receiver_hash(it)));
+        let withdrawn = all.filter(|it| it.is_enabled() && !self.webhooks.contains(&receiver_hash(it)));
         let commands = withdrawn.map(|it| CatalogueCommand::ChangeSubscription {
             subscription: it.id,
             expected: it.revision,
@@ -307,17 +288,12 @@ impl Grants {
     }
 
     /// Those of `members` whom this list lacks or gives only a part of their rights, each with what is left of them.
-    fn withdrawals<'a>(
-        &self,
-        members: &'a [Membership],
-    ) -> Vec<(&'a Membership, Option<Membership>)> {
+    fn withdrawals<'a>(&self, members: &'a [Membership]) -> Vec<(&'a Membership, Option<Membership>)> {
         let mut withdrawn = Vec::new();
         for member in members {
             let id = |it: &Membership| (it.house, it.person);
             let later = self.members.binary_search_by_key(&id(member), id);
-            let left = later
-                .ok()
-                .and_then(|at| member.shared_with(&self.members[at]));
+            let left = later.ok().and_then(|at| member.shared_with(&self.members[at]));
             if left.as_ref() != Some(member) {
                 withdrawn.push((member, left));
             }
@@ -395,10 +371,7 @@ mod tests {
             state.replicas.people.read(|people, _, _| {
                 runs_doors(people, house, EventId(7), founder)
                     || is_admin(people, house, founder, true)
-                    || state
-                        .replicas
-                        .catalogue
-                        .read(|it, _, _| runs_shop(people, it, founder))
+                    || state.replicas.catalogue.read(|it, _, _| runs_shop(people, it, founder))
             })
         };
         for commands in [vec![&appoint], vec![&appoint, &invite]] {
@@ -417,9 +390,7 @@ mod tests {
             let entry = audit_entry(uuid::Uuid::max(), "test", String::new());
             raise(&mut state, &entry).expect("raised");
             for command in commands {
-                state
-                    .append(encode_people_command(None, command))
-                    .expect("applied");
+                state.append(encode_people_command(None, command)).expect("applied");
             }
             assert!(has_access(&state));
             let successor = Membership {
@@ -436,13 +407,8 @@ mod tests {
             let locked = Grants::apply_later(&[later], &mut state).expect("applied");
             assert_eq!(locked, BTreeSet::from([(house, founder)]));
             assert!(!has_access(&state));
-            assert_eq!(
-                state.replicas.people.read(|it, _, _| it.check_invariants()),
-                Ok(())
-            );
-            state
-                .append(encode_people_command(None, &appoint))
-                .expect("applied");
+            assert_eq!(state.replicas.people.read(|it, _, _| it.check_invariants()), Ok(()));
+            state.append(encode_people_command(None, &appoint)).expect("applied");
             assert!(has_access(&state), "an operator can unlock the house");
         }
     }

@@ -20,12 +20,7 @@ pub(super) fn discard(dir: &Path) -> io::Result<()> {
 }
 
 /// Whether `copy` is intact, has `length` backups, and ends with the one that this key reads at `stored`.
-pub(super) async fn is_usable(
-    copy: &Path,
-    length: usize,
-    stored: &Location,
-    transfer: &Transfer,
-) -> bool {
+pub(super) async fn is_usable(copy: &Path, length: usize, stored: &Location, transfer: &Transfer) -> bool {
     let mut hash = Vec::new();
     Chain::open_state(copy).is_ok_and(|chain| chain.backups().len() == length)
         && transfer.read(stored, HASH_FILE, &mut hash).await.is_ok()
@@ -57,10 +52,7 @@ mod tests {
     async fn a_kept_chain_is_used_only_while_it_is_the_stored_one() {
         let golden = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/backup-v1");
         let [full, later] = ["full", "later"].map(|name| Location::Dir(golden.join(name)));
-        let (dir, transfer) = (
-            tempfile::tempdir().expect("a directory"),
-            Transfer::default(),
-        );
+        let (dir, transfer) = (tempfile::tempdir().expect("a directory"), Transfer::default());
         let (chain, kept) = (dir.path().join("chain"), dir.path().join("kept"));
         let new = transfer.download_chain(&later, &chain, |_| true).await;
         let new = new.expect("complete");

@@ -72,18 +72,13 @@ impl Location {
             Self::Dir(dir) => {
                 let real = |path: &Path| fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
                 let dir = real(&std::path::absolute(dir).map_err(BackupError::file(dir))?);
-                let name = dir
-                    .file_name()
-                    .map(|name| name.to_string_lossy().into_owned());
+                let name = dir.file_name().map(|name| name.to_string_lossy().into_owned());
                 dir.parent().map(real).map(Self::Dir).zip(name)
             }
             Self::Bucket(bucket) => Some(Self::Bucket(bucket.parent())).zip(bucket.name()),
         };
-        parts.ok_or_else(|| {
-            BackupError::Invalid(format!(
-                "{self}: the name of the backup is missing. Write {self}NAME"
-            ))
-        })
+        parts
+            .ok_or_else(|| BackupError::Invalid(format!("{self}: the name of the backup is missing. Write {self}NAME")))
     }
 
     /// The location as errors show it.
@@ -99,11 +94,7 @@ impl Location {
         };
         folders.sort();
         let files = sizes.keys().cloned().collect();
-        Ok(Listing {
-            folders,
-            files,
-            sizes,
-        })
+        Ok(Listing { folders, files, sizes })
     }
 
     /// Stores a copy of a local file under `name`, atomically and durably.
@@ -136,9 +127,7 @@ impl Location {
     /// Copies the file `name` to a local file.
     pub(super) async fn get(&self, name: &str, into: &Path) -> Result<(), BackupError> {
         match self.join(name) {
-            Self::Dir(path) => fs::copy(&path, into)
-                .map(drop)
-                .map_err(BackupError::file(&path)),
+            Self::Dir(path) => fs::copy(&path, into).map(drop).map_err(BackupError::file(&path)),
             Self::Bucket(object) => object.get(into).await,
         }
     }
@@ -146,12 +135,7 @@ impl Location {
     /// Deletes these files in order, and then the folder if it is empty. Another node may be deleting them too.
     pub(super) async fn delete(&self, names: &[String]) -> Result<(), BackupError> {
         let check = |path: &Path, removed: io::Result<()>| match removed {
-            Err(error)
-                if !matches!(
-                    error.kind(),
-                    ErrorKind::NotFound | ErrorKind::DirectoryNotEmpty
-                ) =>
-            {
+            Err(error) if !matches!(error.kind(), ErrorKind::NotFound | ErrorKind::DirectoryNotEmpty) => {
                 Err(BackupError::file(path)(error))
             }
             _ => Ok(()),

@@ -90,9 +90,7 @@ impl Reader {
         let read = file.read_exact(&mut header);
         let version = u32::from_le_bytes(header[8..].try_into().expect("four bytes"));
         match read {
-            Ok(()) if &header[..8] != MAGIC => {
-                Err(BackupError::part(path, "it is not a log of a backup"))
-            }
+            Ok(()) if &header[..8] != MAGIC => Err(BackupError::part(path, "it is not a log of a backup")),
             Ok(()) if version != VERSION => {
                 let reason = format!("its format is {version}, and this release reads {VERSION}");
                 Err(BackupError::part(path, reason))

@@ -204,12 +204,10 @@ impl Manifest {
 
     /// The backup contains everything that was acknowledged before this time.
     pub fn started_at(&self) -> Result<jiff::Timestamp, BackupError> {
-        self.created_at
-            .parse()
-            .map_err(|error| BackupError::Manifest {
-                path: FILE.into(),
-                reason: format!("created_at: {error}"),
-            })
+        self.created_at.parse().map_err(|error| BackupError::Manifest {
+            path: FILE.into(),
+            reason: format!("created_at: {error}"),
+        })
     }
 
     /// Whether the log of some group ends later than in `other`, and that of none earlier. As in Raft, the term decides first.
@@ -261,11 +259,7 @@ impl Manifest {
     }
 
     /// Like [`Self::read`], from the contents of [`FILE`] and [`HASH_FILE`].
-    pub(super) fn parse(
-        dir: &Path,
-        text: &[u8],
-        expected: &[u8],
-    ) -> Result<(Self, String), BackupError> {
+    pub(super) fn parse(dir: &Path, text: &[u8], expected: &[u8]) -> Result<(Self, String), BackupError> {
         let (path, hash) = (dir.join(FILE), digest::sha256(text));
         if expected != hash_line(&hash).as_bytes() {
             let reason = format!("its SHA-256 is {hash}, but {HASH_FILE} contains another one");
@@ -281,8 +275,7 @@ impl Manifest {
             );
             return Err(refused(&path, reason));
         }
-        let manifest: Self =
-            serde_json::from_slice(text).map_err(|error| refused(&path, error.to_string()))?;
+        let manifest: Self = serde_json::from_slice(text).map_err(|error| refused(&path, error.to_string()))?;
         match manifest.contradiction() {
             Some(reason) => Err(refused(&path, reason)),
             None => Ok((manifest, hash)),
@@ -295,8 +288,7 @@ impl Manifest {
         if !numbers.eq(0..=u32::from(self.shards)) || self.shards == 0 {
             return Some(format!("it does not list groups 0 to {}", self.shards));
         }
-        let is_named_by_hash =
-            |part: &Part| blob_key(&part.file).is_some_and(|key| is_hash_of(key, &part.sha256));
+        let is_named_by_hash = |part: &Part| blob_key(&part.file).is_some_and(|key| is_hash_of(key, &part.sha256));
         if let Some(part) = self.files.iter().find(|part| !is_named_by_hash(part)) {
             return Some(format!("its file {:?} is not named by its hash", part.file));
         }
@@ -327,10 +319,7 @@ fn hash_line(hash: &str) -> String {
 fn write_durably(path: &Path, bytes: &[u8]) -> Result<(), BackupError> {
     use std::io::Write;
     let write = || {
-        let mut file = fs::OpenOptions::new()
-            .write(true)
-            .create_new(true)
-            .open(path)?;
+        let mut file = fs::OpenOptions::new().write(true).create_new(true).open(path)?;
         file.write_all(bytes)?;
         file.sync_all()
     };

@@ -230,20 +230,14 @@ impl Store<'_> {
     }
 
     /// The manifest of a chain's full backup; `None` if that cannot be restored.
-    async fn first_manifest(
-        &self,
-        chain: &[ScheduledName],
-    ) -> Result<Option<Manifest>, BackupError> {
+    async fn first_manifest(&self, chain: &[ScheduledName]) -> Result<Option<Manifest>, BackupError> {
         let full = self.location(&chain[chain.len() - 1]);
         let opened = if_readable(open_backup(&full, self.transfer).await)?;
         Ok(opened.map(|(manifest, _)| manifest))
     }
 
     /// The names of a chain's files, each with a backup that has it.
-    async fn files(
-        &self,
-        chain: &[ScheduledName],
-    ) -> Result<BTreeMap<String, Location>, BackupError> {
+    async fn files(&self, chain: &[ScheduledName]) -> Result<BTreeMap<String, Location>, BackupError> {
         let mut files = BTreeMap::new();
         for backup in chain.iter().map(|name| self.location(name)) {
             let names = backup.list().await?.files;
@@ -255,9 +249,7 @@ impl Store<'_> {
 
 /// Whether no earlier backup can have anything that this one lacks.
 fn is_whole(manifest: &Manifest) -> bool {
-    manifest.missing_files.is_empty()
-        && manifest.lost_shards.is_empty()
-        && manifest.violations.is_empty()
+    manifest.missing_files.is_empty() && manifest.lost_shards.is_empty() && manifest.violations.is_empty()
 }
 
 /// The chains, in the order in which they end.
@@ -282,9 +274,7 @@ fn if_readable<T>(read: Result<T, BackupError>) -> Result<Option<T>, BackupError
 /// Deletes a backup, beginning with the file that marks it as complete. Files that no backup has are left alone.
 pub(super) async fn delete(backup: &Location) -> Result<(), BackupError> {
     let mut files = backup.list().await?.files;
-    files.retain(|name| {
-        manifest::is_file_name(name) || name.starts_with(server::durable_file::PARTIAL)
-    });
+    files.retain(|name| manifest::is_file_name(name) || name.starts_with(server::durable_file::PARTIAL));
     files.sort_by_key(|name| name != HASH_FILE);
     backup.delete(&files).await
 }

@@ -142,12 +142,7 @@ async fn only_whole_chains_expire_and_never_the_last_verified_one() {
             fs::remove_file(backup.join(HASH_FILE)).expect("removed");
         }
         let copy = bucket.join(&name(at, chain).to_string());
-        for file in Location::Dir(backup.clone())
-            .list()
-            .await
-            .expect("listed")
-            .files
-        {
+        for file in Location::Dir(backup.clone()).list().await.expect("listed").files {
             copy.put(&file, &backup.join(&file)).await.expect("stored");
         }
     }
@@ -189,8 +184,7 @@ async fn a_chain_stays_while_newer_ones_lack_its_files_or_shards() {
     use Has::{Archive, Logs, LostShard, MissingArchive};
     for (horizon_s, space) in [(WEEK_S, usize::MAX), (0, 0)] {
         let job = job(horizon_s);
-        let (dir, root, backups) =
-            store(&[Archive, Archive, Archive, MissingArchive, MissingArchive]);
+        let (dir, root, backups) = store(&[Archive, Archive, Archive, MissingArchive, MissingArchive]);
         damage_archive(&backups[2]);
         assert_eq!(prune(&root, &job, space).await.0, [20, 30, 50]);
         write(dir.path(), 60, 60, Archive);
@@ -276,10 +270,7 @@ async fn a_store_without_the_known_backup_is_noticed() {
         };
         job.settings.to = Some(root.to_string());
         let report = scheduled::run(&job).await;
-        assert_eq!(
-            (report.newest_s, report.has_vanished),
-            (Some(10), has_vanished)
-        );
+        assert_eq!((report.newest_s, report.has_vanished), (Some(10), has_vanished));
     }
 }
 
@@ -292,10 +283,7 @@ async fn damage_to_a_file_of_an_earlier_backup_is_found_in_the_newest_chain() {
     let check = async || scheduled::check_newest(&settings, Uuid::nil(), 20).await;
     let finds = async |why: &str| {
         let error = check().await.expect_err(why);
-        assert!(
-            error.is_damage() && error.to_string().contains(why),
-            "{error}"
-        );
+        assert!(error.is_damage() && error.to_string().contains(why), "{error}");
     };
     assert_eq!(check().await.expect("intact"), Some(2));
     damage_archive(&backups[0]);

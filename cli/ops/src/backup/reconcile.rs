@@ -32,10 +32,7 @@ const CONNECT_TIMEOUT: Duration = Duration::from_millis(500);
 ///
 /// # Errors
 /// With `apply` also if the shop must not be resumed. No file is left then.
-pub async fn reconcile(
-    config: &Config,
-    options: ReconcileOptions,
-) -> Result<LossesView, BackupError> {
+pub async fn reconcile(config: &Config, options: ReconcileOptions) -> Result<LossesView, BackupError> {
     check_not_running(config).await?;
     let context = open(config).await?;
     let listed = Box::pin(losses(&context)).await;
@@ -52,9 +49,7 @@ pub async fn reconcile(
 async fn open(config: &Config) -> Result<Context, BackupError> {
     let invalid = |error: &dyn ToString| BackupError::Invalid(error.to_string());
     let replicas = load(config).await?;
-    let recorded = replicas
-        .catalogue
-        .read(|it, _, _| it.payment_accounts().clone());
+    let recorded = replicas.catalogue.read(|it, _, _| it.payment_accounts().clone());
     let accounts = payment_accounts::open_offline(config, recorded).await;
     let accounts = accounts.map_err(|error| invalid(&error))?;
     let secret = config.root_secret().map_err(|error| invalid(&error))?;
@@ -99,10 +94,7 @@ async fn load(config: &Config) -> Result<Replicas, BackupError> {
     data.close().await;
     let groups = replay::replay(platform()?, &mut machines).await;
     for group in groups.map_err(failed)? {
-        if group.snapshot_index == 0
-            || group.applied > group.snapshot_index
-            || group.uncommitted > 0
-        {
+        if group.snapshot_index == 0 || group.applied > group.snapshot_index || group.uncommitted > 0 {
             return Err(BackupError::Invalid(format!(
                 "{}: this node has been started since it was restored. Start the cluster, and run this command with \
                  `--admin HOST:PORT`",

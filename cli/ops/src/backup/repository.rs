@@ -61,10 +61,7 @@ pub(super) fn grants_file(lineage: Uuid, cluster: Uuid) -> String {
 }
 
 /// Every folder of a repository, by name.
-pub async fn list(
-    root: &Location,
-    transfer: &Transfer,
-) -> Result<Vec<(Location, Listed)>, BackupError> {
+pub async fn list(root: &Location, transfer: &Transfer) -> Result<Vec<(Location, Listed)>, BackupError> {
     if let Location::Dir(dir) = root {
         std::fs::metadata(dir).map_err(BackupError::file(dir))?;
     }
@@ -72,9 +69,7 @@ pub async fn list(
         let backup = root.join(&name);
         let listed = match transfer.manifest(&backup).await {
             Ok(manifest) => Listed::Complete(Box::new(manifest)),
-            Err(BackupError::NoManifest(_)) if ScheduledName::parse(&name).is_some() => {
-                Listed::Unfinished
-            }
+            Err(BackupError::NoManifest(_)) if ScheduledName::parse(&name).is_some() => Listed::Unfinished,
             Err(error) => Listed::Unusable(error),
         };
         (backup, listed)
@@ -88,22 +83,14 @@ pub async fn list(
 }
 
 /// Chooses a complete backup in the repository `from`. If `from` is no repository, it is returned itself.
-pub async fn select(
-    from: &Location,
-    transfer: &Transfer,
-    selection: Selection,
-) -> Result<Location, BackupError> {
+pub async fn select(from: &Location, transfer: &Transfer, selection: Selection) -> Result<Location, BackupError> {
     let listing = from.list().await?;
     if listing.has_file(FILE) || listing.folders.is_empty() {
         return Ok(from.clone());
     }
     // Each with its start time, and its number of log entries, which orders manual backups of the same second.
     let mut clusters: BTreeMap<Uuid, Vec<(Timestamp, u64, &String)>> = BTreeMap::new();
-    for name in listing
-        .folders
-        .iter()
-        .filter(|name| *name != LOST_AND_FOUND)
-    {
+    for name in listing.folders.iter().filter(|name| *name != LOST_AND_FOUND) {
         let (cluster, at, entries) = match ScheduledName::parse(name) {
             Some(name) => (name.cluster, name.id.at, 0),
             None => match manifest_for_order(&from.join(name), transfer).await {
@@ -121,14 +108,11 @@ pub async fn select(
                 }
             },
         };
-        clusters
-            .entry(cluster)
-            .or_default()
-            .push((at, entries, name));
+        clusters.entry(cluster).or_default().push((at, entries, name));
     }
-    let found = clusters.iter().filter_map(|(cluster, backups)| {
-        Some(format!("{cluster} (until {})", backups.iter().max()?.0))
-    });
+    let found = clusters
+        .iter()
+        .filter_map(|(cluster, backups)| Some(format!("{cluster} (until {})", backups.iter().max()?.0)));
     let found = found.collect::<Vec<_>>().join(", ");
     let backups = match selection.cluster {
         _ if clusters.is_empty() => return Err(BackupError::NoManifest(from.to_path())),
@@ -170,10 +154,7 @@ pub async fn select(
 
 /// The manifest of a manual backup, also of a plain one among encrypted ones. Anyone could have written that, so it
 /// only orders the backup, which `transfer` still refuses if it is chosen.
-async fn manifest_for_order(
-    backup: &Location,
-    transfer: &Transfer,
-) -> Result<Manifest, BackupError> {
+async fn manifest_for_order(backup: &Location, transfer: &Transfer) -> Result<Manifest, BackupError> {
     match transfer.manifest(backup).await {
         Err(error @ BackupError::Key { .. }) => {
             let plain = Transfer::default();
@@ -202,16 +183,13 @@ async fn newest(
     let mut state = transfer.manifest(&root.join(chosen)).await?;
     let others: Vec<_> = names.take(compared_max).map(str::to_owned).collect();
     let read = |name: String| async move { transfer.manifest(&root.join(&name)).await };
-    let mut manifests = stream::iter(others.clone())
-        .map(read)
-        .buffered(REQUESTS_IN_FLIGHT_MAX);
+    let mut manifests = stream::iter(others.clone()).map(read).buffered(REQUESTS_IN_FLIGHT_MAX);
     let mut others = others.iter();
     while let (Some(name), Some(manifest)) = (others.next(), manifests.next().await) {
         match manifest {
             Ok(manifest) if manifest.is_ahead_of(&state) => {
                 // Only a date in the future is known to be wrong. Otherwise the two may be of clusters that have had the same id.
-                let is_misdated =
-                    ScheduledName::parse(chosen).is_some_and(|it| it.id.at > Timestamp::now());
+                let is_misdated = ScheduledName::parse(chosen).is_some_and(|it| it.id.at > Timestamp::now());
                 if !is_misdated || ScheduledName::parse(name).is_none() {
                     return Err(BackupError::Invalid(format!(
                         "{root}: {chosen} has the later date, but {name} has the longer logs, so a clock may have been wrong, \
@@ -251,15 +229,9 @@ pub async fn saved_erasures(
 }
 
 /// Checks that a restore could read the lists of erased people of all clusters of this lineage.
-pub async fn check_erasures(
-    root: &Location,
-    lineage: Uuid,
-    transfer: &Transfer,
-) -> Result<(), BackupError> {
+pub async fn check_erasures(root: &Location, lineage: Uuid, transfer: &Transfer) -> Result<(), BackupError> {
     let lists = list_files(root, lineage, erased_file).await?;
-    read_lists(root, &lists, transfer, ErasedPeople::read)
-        .await
-        .map(drop)
+    read_lists(root, &lists, transfer, ErasedPeople::read).await.map(drop)
 }
 
 /// The lists of grants beside a scheduled backup, including those of clusters that were restored from it.
@@ -337,10 +309,7 @@ mod tests {
     #[tokio::test]
     async fn a_plain_backup_among_encrypted_ones_is_refused_only_if_it_is_the_newest() {
         let [store, own] = [(); 2].map(|()| tempfile::tempdir().expect("a directory"));
-        let (root, key) = (
-            Location::Dir(store.path().to_owned()),
-            own.path().join("key"),
-        );
+        let (root, key) = (Location::Dir(store.path().to_owned()), own.path().join("key"));
         std::fs::write(&key, "ab".repeat(32)).expect("written");
         let transfer = Transfer::new(Some(key.as_path())).expect("a key");
         write(own.path(), "sealed", "2002-01-01T00:00:00Z", 1, 20);
@@ -348,14 +317,8 @@ mod tests {
         for group in [0, 1] {
             std::fs::write(plain.join(log_file(group)), "").expect("written");
         }
-        transfer
-            .upload_incomplete(&plain, &sealed)
-            .await
-            .expect("stored");
-        transfer
-            .put(&plain, HASH_FILE, &sealed)
-            .await
-            .expect("stored");
+        transfer.upload_incomplete(&plain, &sealed).await.expect("stored");
+        transfer.put(&plain, HASH_FILE, &sealed).await.expect("stored");
 
         write(store.path(), "earlier", "2001-01-01T00:00:00Z", 1, 10);
         let chosen = select(&root, &transfer, Selection::default()).await;
@@ -401,10 +364,7 @@ mod tests {
             write(dir.path(), &name, &created_at, 2, 35);
             let refused = select(&root, &transfer, Selection::default()).await;
             let refused = refused.expect_err("a conflict").to_string();
-            assert!(
-                refused.contains(&format!("{name} has the later date")),
-                "{refused}"
-            );
+            assert!(refused.contains(&format!("{name} has the later date")), "{refused}");
         }
     }
 }

@@ -110,11 +110,7 @@ pub async fn restore(
         ));
     }
     let violations = state.violations();
-    let violation_of = |group| {
-        violations
-            .iter()
-            .find(|found| u32::from(found.shard) == group)
-    };
+    let violation_of = |group| violations.iter().find(|found| u32::from(found.shard) == group);
     let restored = state.groups.iter().map(|(&group, replica)| GroupSummary {
         group,
         index: replica.last().map_or(0, |last| last.index),
@@ -162,11 +158,7 @@ pub async fn restore(
 }
 
 /// Names the backup, and the options that change the restored state.
-fn describe_source(
-    chain: &Chain,
-    at: Option<RestorePoint>,
-    erased: Option<&ErasedPeople>,
-) -> String {
+fn describe_source(chain: &Chain, at: Option<RestorePoint>, erased: Option<&ErasedPeople>) -> String {
     let backup = chain.newest();
     let name = backup.dir.file_name().unwrap_or_default().display();
     let (time, hash) = (&backup.manifest.created_at, &backup.hash[..12]);
@@ -179,11 +171,8 @@ fn describe_source(
 pub fn origin_of(state: &ClusterState, config: &Config, source: String) -> Origin {
     let mut hash = Sha256::new();
     for replica in state.groups.values() {
-        let last = replica
-            .last()
-            .map_or([0, 0], |last| [last.term, last.index]);
-        last.iter()
-            .for_each(|number| hash.update(number.to_be_bytes()));
+        let last = replica.last().map_or([0, 0], |last| [last.term, last.index]);
+        last.iter().for_each(|number| hash.update(number.to_be_bytes()));
         hash.update(replica.machine().digest());
     }
     config
@@ -221,11 +210,7 @@ fn place_members(state: &mut ClusterState, config: &Config) -> Result<(), Backup
     commands.push(CatalogueCommand::SetPlacement {
         expected: 0,
         replication: u8::try_from(peers.len()).unwrap_or(u8::MAX),
-        groups: state
-            .groups
-            .keys()
-            .map(|group| (*group, placement.clone()))
-            .collect(),
+        groups: state.groups.keys().map(|group| (*group, placement.clone())).collect(),
     });
     for command in &commands {
         state.append(catalogue::codec::encode_command(command))?;
@@ -234,8 +219,7 @@ fn place_members(state: &mut ClusterState, config: &Config) -> Result<(), Backup
         .replicas
         .catalogue
         .read(|it, _, _| it.registry().placement().version > 0);
-    let why =
-        "peers: these nodes cannot all be voters. Restore on fewer nodes, and add the others later";
+    let why = "peers: these nodes cannot all be voters. Restore on fewer nodes, and add the others later";
     is_placed
         .then_some(())
         .ok_or_else(|| BackupError::Invalid(why.to_owned()))
@@ -283,10 +267,7 @@ fn check_compatible(config: &Config, manifest: &Manifest) -> Result<(), BackupEr
         ));
     }
     if config.role != Role::Core {
-        return refused(
-            "role: a backup is restored on core nodes. Start shard nodes and fronts afterwards"
-                .to_owned(),
-        );
+        return refused("role: a backup is restored on core nodes. Start shard nodes and fronts afterwards".to_owned());
     }
     if config.shards > manifest.shards {
         return refused(format!(
@@ -387,8 +368,7 @@ pub(crate) fn raise(state: &mut ClusterState, audit_entry: &AuditEntry) -> Resul
 /// [`last_second`] of each shard, its archived events included.
 fn last_seconds(state: &ClusterState, files: &Files) -> Result<Vec<u32>, BackupError> {
     let ledgers = state.replicas.ledgers.values();
-    let read =
-        ledgers.map(|ledger| ledger.read(|ledger, _, _| (last_second(ledger), ledger.now())));
+    let read = ledgers.map(|ledger| ledger.read(|ledger, _, _| (last_second(ledger), ledger.now())));
     let (mut seconds, clocks): (Vec<u32>, Vec<_>) = read.unzip();
     // Other events have nothing that is later than a shard's clock, so their files are not read.
     let earliest = clocks.into_iter().min();
@@ -417,14 +397,9 @@ fn last_second(ledger: &Ledger) -> u32 {
 
 /// The second of a ledger's newest document, but at least `min_s`.
 fn last_document_s(ledger: &Ledger, min_s: u32) -> u32 {
-    let invoices = ledger
-        .orders()
-        .into_iter()
-        .filter_map(|order| order.invoice());
+    let invoices = ledger.orders().into_iter().filter_map(|order| order.invoice());
     invoices.fold(min_s, |last_s, invoice| {
-        let documents = invoice
-            .invoice_numbers()
-            .chain(invoice.correction_numbers());
+        let documents = invoice.invoice_numbers().chain(invoice.correction_numbers());
         documents.fold(last_s, |last_s, issued| last_s.max(issued.at_s))
     })
 }
@@ -459,16 +434,12 @@ pub async fn write_data_dir(config: &Config, contents: &Contents<'_>) -> Result<
     let staging = stage_data_dir(config, contents).await?;
     let catalogue = &contents.state.replicas.catalogue;
     let accounts = catalogue.read(|it, _, _| it.payment_accounts().clone());
-    server::payment_accounts::remember_restored(config, &accounts, &staging)
-        .map_err(BackupError::file(&staging))?;
+    server::payment_accounts::remember_restored(config, &accounts, &staging).map_err(BackupError::file(&staging))?;
     data_dir::install_staged(&config.data_dir)
 }
 
 /// Writes the node's files into the staging folder of its data directory, and returns that folder.
-pub(crate) async fn stage_data_dir(
-    config: &Config,
-    contents: &Contents<'_>,
-) -> Result<PathBuf, BackupError> {
+pub(crate) async fn stage_data_dir(config: &Config, contents: &Contents<'_>) -> Result<PathBuf, BackupError> {
     let Contents {
         state,
         files,

@@ -58,8 +58,7 @@ pub(super) fn load(chain: &Chain, at: RestorePoint) -> Result<ClusterState, Back
 
 fn load_at_time(chain: &Chain, time: Timestamp) -> Result<ClusterState, BackupError> {
     let invalid = |why: String| Err(BackupError::Invalid(format!("--time {time}: {why}")));
-    let damaged =
-        |error: OfflineReplicaError| BackupError::Inconsistent(format!("--time {time}: {error}"));
+    let damaged = |error: OfflineReplicaError| BackupError::Inconsistent(format!("--time {time}: {error}"));
     let end = chain.newest().manifest.started_at()?;
     if time > end {
         return invalid(format!(
@@ -78,7 +77,9 @@ fn load_at_time(chain: &Chain, time: Timestamp) -> Result<ClusterState, BackupEr
     let remaining = apply_until(&mut state, chain.all_entries()?, moment_ms).map_err(damaged)?;
     cut::make_consistent(&mut state, &remaining).map_err(damaged)?;
     if state.shards_in_catalogue() != chain.newest().manifest.shards {
-        return invalid("the cluster or some of its shards did not exist yet. Name a later time, or an earlier backup".to_owned());
+        return invalid(
+            "the cluster or some of its shards did not exist yet. Name a later time, or an earlier backup".to_owned(),
+        );
     }
     Ok(state)
 }
@@ -92,10 +93,7 @@ fn apply_until(
     for (&group, entries) in &mut logs {
         let mut applied = 0;
         for entry in entries.iter() {
-            if entry
-                .stamped_ms()?
-                .is_some_and(|stamped_ms| stamped_ms > moment_ms)
-            {
+            if entry.stamped_ms()?.is_some_and(|stamped_ms| stamped_ms > moment_ms) {
                 break;
             }
             state.apply(group, entry)?;
@@ -108,9 +106,7 @@ fn apply_until(
 
 fn load_at_entry(chain: &Chain, group: u32, index: u64) -> Result<ClusterState, BackupError> {
     let invalid = |why: String| BackupError::Invalid(format!("--at {group}={index}: {why}"));
-    let damaged = |error: OfflineReplicaError| {
-        BackupError::Inconsistent(format!("--at {group}={index}: {error}"))
-    };
+    let damaged = |error: OfflineReplicaError| BackupError::Inconsistent(format!("--at {group}={index}: {error}"));
     let mut state = chain.load_snapshots()?;
     let mut all = chain.all_entries()?;
     let Some(replica) = state.groups.get(&group) else {
@@ -124,8 +120,7 @@ fn load_at_entry(chain: &Chain, group: u32, index: u64) -> Result<ClusterState, 
         )));
     }
     let entries = all.remove(&group).unwrap_or_default();
-    let (restored, later) =
-        entries.split_at(entries.partition_point(|entry| entry.at.index <= index));
+    let (restored, later) = entries.split_at(entries.partition_point(|entry| entry.at.index <= index));
     for entry in restored {
         state.apply(group, entry).map_err(damaged)?;
     }

@@ -30,8 +30,7 @@ fn restored_shard(version: u16, new: u128) -> Ledger {
         state.apply(group, &entry).expect("the first entry");
     }
     let entry = audit_entry(Uuid::from_u128(new), RESTORE_ACTION, String::new());
-    set_origin_cluster(&mut state, &Files::default(), Uuid::from_u128(9), &entry)
-        .expect("a restore");
+    set_origin_cluster(&mut state, &Files::default(), Uuid::from_u128(9), &entry).expect("a restore");
     let shard = state.replicas.ledgers.get(ledger::ShardId(1));
     shard.expect("a shard").read(|ledger, _, _| ledger.clone())
 }
@@ -42,11 +41,7 @@ fn each_restore_raises_the_shards_and_marks_them_differently() {
     for version in OLDEST..=NEWEST {
         let [first, again, other] = [1, 1, 2].map(|new| restored_shard(version, new));
         assert_eq!(first.version(), version.max(REFUND_FACTS));
-        assert_eq!(
-            first.digest(),
-            again.digest(),
-            "all nodes get the same state"
-        );
+        assert_eq!(first.digest(), again.digest(), "all nodes get the same state");
         assert_ne!(first.digest(), other.digest(), "version {version}");
     }
 }

@@ -13,8 +13,7 @@ use futures::{StreamExt, stream};
 use http_body_util::BodyExt;
 use jiff::SignedDuration;
 use object_store::client::{
-    HttpClient, HttpConnector, HttpError, HttpErrorKind, HttpRequest, HttpResponse, HttpService,
-    ReqwestConnector,
+    HttpClient, HttpConnector, HttpError, HttpErrorKind, HttpRequest, HttpResponse, HttpService, ReqwestConnector,
 };
 use object_store::{ClientConfigKey as Key, ClientOptions};
 use reqwest::{Certificate, NoProxy, Proxy};
@@ -41,8 +40,7 @@ impl HttpConnector for Connector {
     fn connect(&self, options: &ClientOptions) -> object_store::Result<HttpClient> {
         let store = "S3";
         let transport = Transport::new(options.clone());
-        let transport =
-            transport.map_err(|source| object_store::Error::Generic { store, source })?;
+        let transport = transport.map_err(|source| object_store::Error::Generic { store, source })?;
         Ok(HttpClient::new(transport))
     }
 }
@@ -71,9 +69,7 @@ impl Transport {
             io::Result::Ok(piece)
         });
         let request = self.uploads.request(head.method, head.uri.to_string());
-        let request = request
-            .headers(head.headers)
-            .body(reqwest::Body::wrap_stream(pieces));
+        let request = request.headers(head.headers).body(reqwest::Body::wrap_stream(pieces));
         let exchange = async {
             let (head, body) = http::Response::from(request.send().await?).into_parts();
             let body = body.collect().await?.to_bytes();
@@ -97,10 +93,7 @@ impl Transport {
 }
 
 impl HttpService for Transport {
-    fn call<'a, 'future>(
-        &'a self,
-        request: HttpRequest,
-    ) -> BoxFuture<'future, Result<HttpResponse, HttpError>>
+    fn call<'a, 'future>(&'a self, request: HttpRequest) -> BoxFuture<'future, Result<HttpResponse, HttpError>>
     where
         'a: 'future,
     {
@@ -113,9 +106,7 @@ impl HttpService for Transport {
 }
 
 fn pieces(mut rest: Bytes) -> impl Iterator<Item = Bytes> {
-    std::iter::from_fn(move || {
-        (!rest.is_empty()).then(|| rest.split_to(rest.len().min(PIECE_BYTES)))
-    })
+    std::iter::from_fn(move || (!rest.is_empty()).then(|| rest.split_to(rest.len().min(PIECE_BYTES))))
 }
 
 /// The library repeats uploads after errors of both kinds.
@@ -133,11 +124,8 @@ fn classify(error: reqwest::Error) -> HttpError {
 /// A client with those options that decide whether and how the store is reached.
 fn upload_client(options: &ClientOptions) -> Result<reqwest::Client, AnyError> {
     let value = |key| options.get_config_value(&key);
-    let is_set = |key| {
-        value(key).is_some_and(|text| {
-            ["1", "true", "on", "yes", "y"].contains(&text.to_lowercase().as_str())
-        })
-    };
+    let is_set =
+        |key| value(key).is_some_and(|text| ["1", "true", "on", "yes", "y"].contains(&text.to_lowercase().as_str()));
     let agent = concat!("usher/", env!("CARGO_PKG_VERSION"));
     let mut client = reqwest::Client::builder()
         .user_agent(value(Key::UserAgent).unwrap_or(agent.to_owned()))
@@ -163,11 +151,10 @@ fn upload_client(options: &ClientOptions) -> Result<reqwest::Client, AnyError> {
 fn duration(options: &ClientOptions, key: Key) -> Result<Option<Duration>, String> {
     let parse = |text: String| {
         let time = text.parse::<SignedDuration>().ok();
-        time.and_then(|time| Duration::try_from(time).ok())
-            .ok_or_else(|| {
-                let name = key.as_ref().to_uppercase();
-                format!("AWS_{name} must be hours, minutes or seconds, as in 90s")
-            })
+        time.and_then(|time| Duration::try_from(time).ok()).ok_or_else(|| {
+            let name = key.as_ref().to_uppercase();
+            format!("AWS_{name} must be hours, minutes or seconds, as in 90s")
+        })
     };
     options.get_config_value(&key).map(parse).transpose()
 }

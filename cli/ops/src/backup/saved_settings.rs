@@ -24,12 +24,7 @@ pub struct SavedSettings {
 }
 
 /// Replaces the cluster's copy, atomically and durably.
-pub async fn store(
-    root: &Location,
-    cluster: Uuid,
-    key: [u8; 32],
-    mut contents: &[u8],
-) -> Result<(), BackupError> {
+pub async fn store(root: &Location, cluster: Uuid, key: [u8; 32], mut contents: &[u8]) -> Result<(), BackupError> {
     let name = format!("{PREFIX}{cluster}");
     let mut sealed = Vec::new();
     let encrypted = Keys::from(key).encrypt(&name, &mut contents, &mut sealed);

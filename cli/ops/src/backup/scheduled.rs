@@ -127,11 +127,7 @@ pub async fn has_backups(settings: &BackupSettings, cluster: Uuid) -> Result<boo
 }
 
 /// Start of the cluster's newest verified backup in the store, in seconds since the Unix epoch. Only reads the store.
-pub async fn newest_s(
-    settings: &BackupSettings,
-    cluster: Uuid,
-    now_s: i64,
-) -> Result<Option<i64>, BackupError> {
+pub async fn newest_s(settings: &BackupSettings, cluster: Uuid, now_s: i64) -> Result<Option<i64>, BackupError> {
     let root = open(settings)?.0;
     let names = newest_first(&root.list().await?.folders, cluster, now_s);
     let newest = first_complete(&root, &names).await?;
@@ -139,11 +135,7 @@ pub async fn newest_s(
 }
 
 /// Reads every file of the cluster's newest chain, and returns the number of its backups; `None` if the store has none.
-pub async fn check_newest(
-    settings: &BackupSettings,
-    cluster: Uuid,
-    now_s: i64,
-) -> Result<Option<usize>, BackupError> {
+pub async fn check_newest(settings: &BackupSettings, cluster: Uuid, now_s: i64) -> Result<Option<usize>, BackupError> {
     let (root, transfer) = open(settings)?;
     let names = newest_first(&root.list().await?.folders, cluster, now_s);
     let Some(newest) = first_complete(&root, &names).await? else {
@@ -155,25 +147,17 @@ pub async fn check_newest(
 }
 
 /// Start of the cluster's first backup in the store that is dated in the future.
-pub async fn first_in_future(
-    root: &Location,
-    cluster: Uuid,
-    now_s: i64,
-) -> Result<Option<Timestamp>, BackupError> {
+pub async fn first_in_future(root: &Location, cluster: Uuid, now_s: i64) -> Result<Option<Timestamp>, BackupError> {
     let folders = root.list().await?.folders;
     let names = folders.iter().filter_map(|name| ScheduledName::parse(name));
     let starts = names.filter_map(|name| (name.cluster == cluster).then_some(name.id.at));
-    Ok(starts
-        .filter(|at| at.as_second() > now_s + CLOCK_LEAD_S_MAX)
-        .min())
+    Ok(starts.filter(|at| at.as_second() > now_s + CLOCK_LEAD_S_MAX).min())
 }
 
 fn newest_first(folders: &[String], cluster: Uuid, now_s: i64) -> Vec<ScheduledName> {
     let names = folders.iter().filter_map(|name| ScheduledName::parse(name));
     let mut names: Vec<_> = names.collect();
-    names.retain(|name| {
-        name.cluster == cluster && name.id.at.as_second() <= now_s + CLOCK_LEAD_S_MAX
-    });
+    names.retain(|name| name.cluster == cluster && name.id.at.as_second() <= now_s + CLOCK_LEAD_S_MAX);
     names.sort_by_key(|name| std::cmp::Reverse(name.id));
     names
 }
@@ -199,11 +183,7 @@ async fn try_run(
     let is_due = job.is_last || !report.newest_s.is_some_and(is_recent);
 
     let disks = Disks::new(&root, job.data_dir.clone(), job.keep_free_bytes);
-    let run = Run {
-        job,
-        root,
-        transfer,
-    };
+    let run = Run { job, root, transfer };
     let mut chain = names.clone();
     chain.retain(|name| newest.is_some_and(|newest| name.chain == newest.chain));
     let backup_bytes = run.store().bytes_on_disk(&chain).await?;
@@ -234,8 +214,7 @@ async fn try_run(
     let previous = newest.filter(|newest| {
         let age_s = job.now_s - newest.chain.at.as_second();
         // An incremental backup is quicker.
-        job.is_last
-            || (age_s < i64::from(job.settings.full_every_s) && chain.len() < CHAIN_LENGTH_MAX)
+        job.is_last || (age_s < i64::from(job.settings.full_every_s) && chain.len() < CHAIN_LENGTH_MAX)
     });
     let at_s = match names.first().map(|name| name.id.at.as_second()) {
         // The last backup has to sort after all others, even one of the same second. It waits, so that it is not dated ahead.
@@ -245,9 +224,7 @@ async fn try_run(
         }
         _ => job.now_s,
     };
-    let (name, created) = run
-        .take(at_s, previous, chain.len(), &mut report.damage)
-        .await?;
+    let (name, created) = run.take(at_s, previous, chain.len(), &mut report.damage).await?;
     report.newest_s = Some(at_s);
     report.taken = Some(name.to_string());
     report.full_because = created.full_because;
@@ -258,12 +235,7 @@ async fn try_run(
 /// Ties the cluster's id in this store to one history. The backups of another one would displace the stored ones.
 ///
 /// Persisted: the name of the empty file `founded_CLUSTER_FOUNDING`.
-async fn claim(
-    job: &Job,
-    root: &Location,
-    files: &[String],
-    transfer: &Transfer,
-) -> Result<(), BackupError> {
+async fn claim(job: &Job, root: &Location, files: &[String], transfer: &Transfer) -> Result<(), BackupError> {
     let prefix = format!("founded_{}_", job.cluster);
     let own = format!("{prefix}{}", job.founding.unwrap_or_default());
     match files.iter().find(|name| name.starts_with(&prefix)) {
@@ -313,21 +285,13 @@ impl Run<'_> {
         let former_dir = job.former_dir.clone().map(Location::Dir);
         for place in [self.root.clone()].into_iter().chain(former_dir) {
             let listing = place.list().await?;
-            let found = listing
-                .folders
-                .iter()
-                .filter_map(|name| ScheduledName::parse(name));
+            let found = listing.folders.iter().filter_map(|name| ScheduledName::parse(name));
             let clusters: BTreeSet<_> = found.map(|name| name.cluster).collect();
             for cluster in clusters {
                 let former = newest_first(&listing.folders, cluster, Timestamp::MAX.as_second());
-                let has_ended =
-                    |name: &ScheduledName| Some(name.id.at.as_second()) <= job.used_since_s;
-                if listing.has_file(&erased_file(job.lineage, cluster))
-                    && former.iter().all(has_ended)
-                {
-                    store
-                        .expire_former(names, self.horizon_s(), &place, &former)
-                        .await?;
+                let has_ended = |name: &ScheduledName| Some(name.id.at.as_second()) <= job.used_since_s;
+                if listing.has_file(&erased_file(job.lineage, cluster)) && former.iter().all(has_ended) {
+                    store.expire_former(names, self.horizon_s(), &place, &former).await?;
                 }
             }
         }
@@ -357,20 +321,13 @@ impl Run<'_> {
     /// One in this many backups reads the stored chain, and the others continue its local copy.
     fn stride(&self) -> usize {
         match (&self.root, &self.job.kept_dir) {
-            (Location::Bucket(_), Some(_)) => {
-                (UNREAD_S_MAX / self.job.settings.every_s.max(1)).max(1) as usize
-            }
+            (Location::Bucket(_), Some(_)) => (UNREAD_S_MAX / self.job.settings.every_s.max(1)).max(1) as usize,
             _ => 1,
         }
     }
 
     /// Moves the local copy of the chain to `into` if this backup continues it, and deletes it otherwise.
-    async fn take_kept(
-        &self,
-        previous: Option<ScheduledName>,
-        length: usize,
-        into: &Path,
-    ) -> Result<(), BackupError> {
+    async fn take_kept(&self, previous: Option<ScheduledName>, length: usize, into: &Path) -> Result<(), BackupError> {
         let Some(kept) = &self.job.kept_dir else {
             return Ok(());
         };
@@ -392,18 +349,12 @@ impl Run<'_> {
         length: usize,
         damage: &mut Option<String>,
     ) -> Result<(ScheduledName, Created), BackupError> {
-        let Self {
-            job,
-            root,
-            transfer,
-        } = self;
+        let Self { job, root, transfer } = self;
         let staging = temporary_dir()?;
         let staging = staging.path();
         // First, because it is small: a store that refuses writes then costs no replay.
         let erased = erased_file(job.lineage, job.cluster);
-        ErasedPeople::fetch(&job.source)
-            .await?
-            .write(&staging.join(&erased))?;
+        ErasedPeople::fetch(&job.source).await?.write(&staging.join(&erased))?;
         transfer.replace(staging, &erased, root).await?;
 
         let chain = staging.join("chain");
@@ -432,10 +383,7 @@ impl Run<'_> {
         Grants::of(&Chain::open_state(&dir)?.load()?).write(&staging.join(&grants))?;
         transfer.replace(staging, &grants, root).await?;
         transfer.put(&dir, HASH_FILE, &to).await?;
-        if let Some(kept) = job
-            .kept_dir
-            .as_ref()
-            .filter(|_| self.stride() > 1 && !job.is_last)
+        if let Some(kept) = job.kept_dir.as_ref().filter(|_| self.stride() > 1 && !job.is_last)
             && let Err(error) = kept_chain::keep(&dir, &name.to_string(), &created.manifest, kept)
         {
             tracing::warn!(%error, "cannot keep a copy of the backup, so the next one downloads it");
@@ -452,11 +400,7 @@ impl Run<'_> {
         previous: Option<ScheduledName>,
         damage: &mut Option<String>,
     ) -> Result<Created, BackupError> {
-        let Self {
-            job,
-            root,
-            transfer,
-        } = self;
+        let Self { job, root, transfer } = self;
         let source = std::slice::from_ref(&job.source);
         let Some(previous) = previous else {
             return create(dir, source, None).await;
@@ -470,14 +414,10 @@ impl Run<'_> {
             if !job.is_last {
                 let length = job.settings.full_every_s / job.settings.every_s.max(1);
                 let length = u64::from(length).min(CHAIN_LENGTH_MAX as u64);
-                chain
-                    .read_share(length.saturating_sub(1), self.stride())
-                    .await?;
+                chain.read_share(length.saturating_sub(1), self.stride()).await?;
             }
             let previous = self.location(previous);
-            let since = transfer
-                .download_chain(&previous, staging, is_state)
-                .await?;
+            let since = transfer.download_chain(&previous, staging, is_state).await?;
             create(dir, source, Some(&since)).await
         };
         let error = match incremental.await {

@@ -54,10 +54,7 @@ pub(super) struct GroupSource {
 
 impl CommitIndexes {
     pub(super) fn lost_shards(&self) -> BTreeSet<u32> {
-        let lost = self
-            .groups
-            .iter()
-            .filter(|(_, source)| source.is_unconfirmed);
+        let lost = self.groups.iter().filter(|(_, source)| source.is_unconfirmed);
         lost.map(|(group, _)| *group).collect()
     }
 }
@@ -66,9 +63,7 @@ impl Nodes {
     pub(super) fn new(addresses: &[String]) -> Result<Self, BackupError> {
         let (mut clients, mut errors) = (Vec::new(), Vec::new());
         for address in addresses {
-            let port = address
-                .rsplit_once(':')
-                .map(|(_, port)| port.parse::<u16>());
+            let port = address.rsplit_once(':').map(|(_, port)| port.parse::<u16>());
             match AdminClient::new(address) {
                 Ok(client) => clients.push(client),
                 Err(error) if matches!(port, Some(Ok(_))) => errors.push(error),
@@ -143,9 +138,7 @@ impl Nodes {
             }
             key_file = key_file.or_else(|| view.key_file.clone());
             let view = first.get_or_insert(view).clone();
-            let Some(missing) =
-                (0..=u32::from(view.shards)).find(|group| !groups.contains_key(group))
-            else {
+            let Some(missing) = (0..=u32::from(view.shards)).find(|group| !groups.contains_key(group)) else {
                 let found = CommitIndexes {
                     view,
                     groups: groups.clone(),
@@ -160,8 +153,7 @@ impl Nodes {
                 continue;
             };
             let name = self.clients[node].name();
-            let reason =
-                format!("{name} has no replica of group {missing}. Name more nodes (--admin)");
+            let reason = format!("{name} has no replica of group {missing}. Name more nodes (--admin)");
             errors.insert(node, BackupError::Cluster(reason));
         }
         incomplete.ok_or_else(|| self.combine(errors.into_values().collect()))
@@ -198,9 +190,7 @@ impl Nodes {
         if errors.len() + self.unresolved.len() == 1 {
             return errors.remove(0);
         }
-        let is_unreachable = |error: &BackupError| {
-            matches!(error, BackupError::Node(AdminError::Unreachable { .. }))
-        };
+        let is_unreachable = |error: &BackupError| matches!(error, BackupError::Node(AdminError::Unreachable { .. }));
         let reasons = errors
             .iter()
             .map(ToString::to_string)
@@ -225,22 +215,14 @@ async fn explain(client: &AdminClient, error: AdminError) -> BackupError {
         leaderless_cause(&client.get_json("/admin/status").await.ok()?, group)
     };
     match timeout(STATUS_TIMEOUT, cause).await {
-        Ok(Some(cause)) => {
-            BackupError::Cluster(format!("{} is running, but {cause}", client.name()))
-        }
+        Ok(Some(cause)) => BackupError::Cluster(format!("{} is running, but {cause}", client.name())),
         _ => error.into(),
     }
 }
 
 fn leaderless_cause(status: &StatusView, group: u32) -> Option<String> {
-    let replica = status
-        .groups
-        .iter()
-        .find(|replica| replica.group == group)?;
-    let others = replica
-        .voters
-        .iter()
-        .filter(|voter| **voter != status.node_id);
+    let replica = status.groups.iter().find(|replica| replica.group == group)?;
+    let others = replica.voters.iter().filter(|voter| **voter != status.node_id);
     let others: Vec<String> = others.map(|voter| format!("node {voter}")).collect();
     let cause = match (replica.halted_at, replica.leader) {
         (Some(index), _) => format!("group {group} has halted at entry {index}"),
@@ -274,8 +256,7 @@ mod tests {
                     "last_log": 0, "committed": 0, "applied": 0, "snapshot": 0,
                 }],
             });
-            leaderless_cause(&serde_json::from_value(status).expect("a status"), 4)
-                .expect("a cause")
+            leaderless_cause(&serde_json::from_value(status).expect("a status"), 4).expect("a cause")
         };
         assert!(cause(Some(3)).starts_with("node 3, the last known leader of group 4"));
         for leader in [None, Some(1)] {

@@ -54,11 +54,7 @@ impl Disks {
     }
 
     /// Whether the store is short of space for a backup of this size, and deleting up to `surplus_bytes` would help.
-    pub(super) fn is_store_short(
-        &self,
-        backup_bytes: u64,
-        surplus_bytes: u64,
-    ) -> Result<bool, BackupError> {
+    pub(super) fn is_store_short(&self, backup_bytes: u64, surplus_bytes: u64) -> Result<bool, BackupError> {
         let Some(dir) = &self.store else {
             return Ok(false);
         };
@@ -70,11 +66,7 @@ impl Disks {
     pub fn check(&self) -> Result<(), BackupError> {
         let mut disks = Vec::new();
         if let Some(dir) = &self.store {
-            disks.push((
-                dir,
-                self.store_disk(dir)?,
-                "choose another place for the backups",
-            ));
+            disks.push((dir, self.store_disk(dir)?, "choose another place for the backups"));
         }
         let work_disk = (capacity(&self.work_dir)?, self.keep_free_bytes);
         disks.push((&self.work_dir, work_disk, "set backup.work_dir"));
@@ -97,12 +89,7 @@ fn may_share_space(one: DiskCapacity, other: DiskCapacity) -> bool {
 }
 
 /// Whether `surplus_bytes` more would end the shortage, make room for the next backup, or let the node take orders again.
-fn is_short(
-    disk: DiskCapacity,
-    keep_free_bytes: u64,
-    backup_bytes: u64,
-    surplus_bytes: u64,
-) -> bool {
+fn is_short(disk: DiskCapacity, keep_free_bytes: u64, backup_bytes: u64, surplus_bytes: u64) -> bool {
     let reserve = disk.reserve(keep_free_bytes);
     let goals = [
         3 * reserve + COPIES * backup_bytes,
@@ -140,10 +127,7 @@ mod tests {
     fn a_store_makes_space_before_the_next_backup_would_reach_the_reserve() {
         let short = |free, total| is_short(DiskCapacity { free, total }, 500, 100, u64::MAX);
         assert!(short(1_799, 100_000) && !short(1_800, 100_000));
-        assert!(
-            short(359, 1_000) && !short(360, 1_000),
-            "2 % of a small disk"
-        );
+        assert!(short(359, 1_000) && !short(360, 1_000), "2 % of a small disk");
         assert!(!short(0, 0), "the size is unknown");
     }
 

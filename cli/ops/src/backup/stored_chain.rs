@@ -20,11 +20,7 @@ pub(super) struct StoredChain<'a> {
 }
 
 impl<'a> StoredChain<'a> {
-    pub(super) async fn open(
-        root: &Location,
-        newest: &str,
-        transfer: &'a Transfer,
-    ) -> Result<Self, BackupError> {
+    pub(super) async fn open(root: &Location, newest: &str, transfer: &'a Transfer) -> Result<Self, BackupError> {
         let mut backups = Vec::new();
         let mut location = root.join(newest);
         let (mut manifest, _) = open_backup(&location, transfer).await?;
@@ -69,11 +65,7 @@ impl<'a> StoredChain<'a> {
 
     /// Reads a share of the files that an incremental backup does not need. The chain's length selects it, so a chain that gets
     /// `turns_max` more backups has each of them read, if this is called for every `stride`th one.
-    pub(super) async fn read_share(
-        &self,
-        turns_max: u64,
-        stride: usize,
-    ) -> Result<(), BackupError> {
+    pub(super) async fn read_share(&self, turns_max: u64, stride: usize) -> Result<(), BackupError> {
         let mut parts = Vec::new();
         for (backup, manifest) in self.backups.iter().rev() {
             parts.extend(manifest.other_parts().map(|part| (backup, part)));
@@ -102,10 +94,7 @@ fn share(bytes: u64, turn: usize, turns_max: u64) -> (usize, usize) {
 }
 
 /// The manifest and its hash, if the backup has exactly its files, with their sizes.
-pub(super) async fn open_backup(
-    backup: &Location,
-    transfer: &Transfer,
-) -> Result<(Manifest, String), BackupError> {
+pub(super) async fn open_backup(backup: &Location, transfer: &Transfer) -> Result<(Manifest, String), BackupError> {
     let (listing, dir) = (backup.list().await?, backup.to_path());
     if !listing.has_file(FILE) || !listing.has_file(HASH_FILE) {
         return Err(BackupError::NoManifest(dir));

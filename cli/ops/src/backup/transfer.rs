@@ -108,9 +108,7 @@ impl Transfer {
         }
         let temporary = temporary_dir()?;
         Ok(LocalBackup {
-            dir: self
-                .download_chain(from, temporary.path(), |_| true)
-                .await?,
+            dir: self.download_chain(from, temporary.path(), |_| true).await?,
             _temporary: Some(temporary),
         })
     }
@@ -121,16 +119,11 @@ impl Transfer {
             return Ok(Manifest::read(dir)?.0);
         }
         let is_manifest = |name: &str| [FILE, HASH_FILE].contains(&name);
-        self.download(from, temporary_dir()?.path(), is_manifest)
-            .await
+        self.download(from, temporary_dir()?.path(), is_manifest).await
     }
 
     /// Uploads all files but [`HASH_FILE`], which completes the backup. Returns their names.
-    pub(super) async fn upload_incomplete(
-        &self,
-        dir: &Path,
-        to: &Location,
-    ) -> Result<Vec<String>, BackupError> {
+    pub(super) async fn upload_incomplete(&self, dir: &Path, to: &Location) -> Result<Vec<String>, BackupError> {
         let (manifest, _) = Manifest::read(dir)?;
         let parts = manifest.parts().map(|part| part.file.clone());
         let names: Vec<String> = parts.chain([FILE.to_owned()]).collect();
@@ -181,21 +174,13 @@ impl Transfer {
         self.get_all(from, &wanted, into).await?;
         let (manifest, _) = Manifest::read(into)?;
         if let Some(part) = manifest.parts().find(|part| !listing.has_file(&part.file)) {
-            return Err(BackupError::part(
-                &from.join(&part.file).to_path(),
-                "it is missing",
-            ));
+            return Err(BackupError::part(&from.join(&part.file).to_path(), "it is missing"));
         }
         Ok(manifest)
     }
 
     /// Uploads the file `name` of `dir`.
-    pub(super) async fn put(
-        &self,
-        dir: &Path,
-        name: &str,
-        to: &Location,
-    ) -> Result<(), BackupError> {
+    pub(super) async fn put(&self, dir: &Path, name: &str, to: &Location) -> Result<(), BackupError> {
         let path = dir.join(name);
         let Some(keys) = &self.keys else {
             return to.put(name, &path).await;
@@ -204,17 +189,11 @@ impl Transfer {
             keys.encrypt(name, &mut File::open(&path)?, &mut sealed)?;
             Ok(sealed)
         });
-        to.put(name, sealed.map_err(BackupError::file(&path))?.path())
-            .await
+        to.put(name, sealed.map_err(BackupError::file(&path))?.path()).await
     }
 
     /// Like [`Self::put`], for a file that may exist. A bucket with versions loses the earlier one.
-    pub(super) async fn replace(
-        &self,
-        dir: &Path,
-        name: &str,
-        to: &Location,
-    ) -> Result<(), BackupError> {
+    pub(super) async fn replace(&self, dir: &Path, name: &str, to: &Location) -> Result<(), BackupError> {
         let Location::Bucket(object) = to.join(name) else {
             return self.put(dir, name, to).await;
         };
@@ -229,12 +208,7 @@ impl Transfer {
     }
 
     /// Downloads files into `dir`, and replaces those that exist.
-    pub(super) async fn get_all(
-        &self,
-        from: &Location,
-        names: &[String],
-        dir: &Path,
-    ) -> Result<(), BackupError> {
+    pub(super) async fn get_all(&self, from: &Location, names: &[String], dir: &Path) -> Result<(), BackupError> {
         let downloads: Vec<_> = names.iter().map(|name| self.get(from, name, dir)).collect();
         stream::iter(downloads)
             .buffered(REQUESTS_IN_FLIGHT_MAX)
@@ -245,10 +219,7 @@ impl Transfer {
     async fn get(&self, from: &Location, name: &str, dir: &Path) -> Result<(), BackupError> {
         let (stored, path) = (from.join(name).to_path(), dir.join(name));
         if !is_plain_name(name) {
-            return Err(BackupError::part(
-                &stored,
-                "it does not belong to this backup",
-            ));
+            return Err(BackupError::part(&stored, "it does not belong to this backup"));
         }
         from.get(name, &path).await?;
         if self.keys_of(&path, &stored)?.is_none() {
@@ -299,13 +270,7 @@ impl Transfer {
         Err(BackupError::Key { path, reason })
     }
 
-    fn copy_plain(
-        &self,
-        name: &str,
-        path: &Path,
-        stored: &Path,
-        to: &mut dyn Write,
-    ) -> Result<(), BackupError> {
+    fn copy_plain(&self, name: &str, path: &Path, stored: &Path, to: &mut dyn Write) -> Result<(), BackupError> {
         let keys = self.keys_of(path, stored)?;
         let mut file = File::open(path).map_err(BackupError::file(path))?;
         let copied = match keys {
@@ -317,9 +282,7 @@ impl Transfer {
                 path: stored.to_owned(),
                 reason: "it is encrypted with another key. Add that key to the key file",
             },
-            DecryptError::Damaged => {
-                BackupError::part(stored, "it was damaged or changed after it was encrypted")
-            }
+            DecryptError::Damaged => BackupError::part(stored, "it was damaged or changed after it was encrypted"),
             DecryptError::Io(error) => BackupError::file(path)(error),
         })
     }
@@ -345,10 +308,7 @@ mod tests {
             let dir = golden.join(name);
             transfer.upload_incomplete(&dir, to).await.expect("stored");
             let refused = transfer.fetch(to).await.err();
-            assert!(
-                matches!(refused, Some(BackupError::NoManifest(_))),
-                "{refused:?}"
-            );
+            assert!(matches!(refused, Some(BackupError::NoManifest(_))), "{refused:?}");
             transfer.put(&dir, HASH_FILE, to).await.expect("stored");
         }
         let local = transfer.fetch(&later).await.expect("complete");

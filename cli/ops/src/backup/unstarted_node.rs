@@ -9,15 +9,14 @@ use std::time::Duration;
 use bytes::Bytes;
 use catalogue::archive::{ArchiveKey, Found};
 use catalogue::backend::{
-    Backend, BackendError, Committed, Freshness, Missing, NoReplica, SaleBackend, Shards,
-    read_catalogue,
+    Backend, BackendError, Committed, Freshness, Missing, NoReplica, SaleBackend, Shards, read_catalogue,
 };
 use catalogue::blobs::{BlobError, BlobId, BlobKey, BlobKind, BlobStore, Copies};
 use catalogue::feed::{FeedError, FeedLine};
 use catalogue::subscriptions::{Subscription, SubscriptionId, Subscriptions};
 use catalogue::{
-    AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, Drafts,
-    EventRecord, House, KeyId, KeyRecord, Restore,
+    AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, Drafts, EventRecord, House, KeyId,
+    KeyRecord, Restore,
 };
 use cluster::route::Router;
 use futures::future::{BoxFuture, pending, ready};
@@ -28,10 +27,7 @@ use server::machines::Replicas;
 use super::BackupError;
 use super::files::Files;
 
-const FRESH: Freshness = Freshness {
-    index: 0,
-    age_ms: 0,
-};
+const FRESH: Freshness = Freshness { index: 0, age_ms: 0 };
 
 type Proposal<'a, T> = BoxFuture<'a, Result<Committed<T>, BackendError>>;
 
@@ -88,16 +84,8 @@ impl Shards for UnstartedNode {
         refused()
     }
 
-    fn read(
-        &self,
-        shard: ShardId,
-        look: &mut dyn FnMut(&Ledger, Freshness),
-    ) -> Result<(), NoReplica> {
-        let replica = self
-            .replicas
-            .ledgers
-            .get(shard)
-            .ok_or(NoReplica { shard })?;
+    fn read(&self, shard: ShardId, look: &mut dyn FnMut(&Ledger, Freshness)) -> Result<(), NoReplica> {
+        let replica = self.replicas.ledgers.get(shard).ok_or(NoReplica { shard })?;
         replica.read(|ledger, _, _| look(ledger, FRESH));
         Ok(())
     }
@@ -108,18 +96,13 @@ impl Shards for UnstartedNode {
 }
 
 impl SaleBackend for UnstartedNode {
-    #[allow(
-        clippy::disallowed_methods,
-        reason = "the simulator does not run this tool"
-    )]
+    #[allow(clippy::disallowed_methods, reason = "the simulator does not run this tool")]
     fn entropy(&self, bytes: &mut [u8]) {
         getrandom::fill(bytes).expect("the system has random numbers");
     }
 
     fn read_catalogue(&self, look: &mut dyn FnMut(&Catalogue)) {
-        self.replicas
-            .catalogue
-            .read(|catalogue, _, _| look(catalogue));
+        self.replicas.catalogue.read(|catalogue, _, _| look(catalogue));
     }
 
     fn catch_up(&self, _: ShardId, _: Duration) -> BoxFuture<'_, Result<(), BackendError>> {
@@ -132,10 +115,7 @@ impl SaleBackend for UnstartedNode {
 
     fn ready(&self) -> Result<(), Vec<Missing>> {
         let detail = "the node has not been started".to_owned();
-        Err(vec![Missing {
-            what: "start",
-            detail,
-        }])
+        Err(vec![Missing { what: "start", detail }])
     }
 
     from_catalogue! {
@@ -166,45 +146,24 @@ impl Backend for UnstartedNode {
         1..1
     }
 
-    fn read_feed(
-        &self,
-        _: ShardId,
-        _: u64,
-        _: usize,
-    ) -> BoxFuture<'_, Result<Vec<FeedLine>, FeedError>> {
+    fn read_feed(&self, _: ShardId, _: u64, _: usize) -> BoxFuture<'_, Result<Vec<FeedLine>, FeedError>> {
         Box::pin(ready(Err(FeedError::Unavailable)))
     }
 
-    fn propose_catalogue(
-        &self,
-        _: AuditEntry,
-        _: CatalogueCommand,
-        _: Duration,
-    ) -> Proposal<'_, CatalogueOutcome> {
+    fn propose_catalogue(&self, _: AuditEntry, _: CatalogueCommand, _: Duration) -> Proposal<'_, CatalogueOutcome> {
         refused()
     }
 
-    fn propose_own_change(
-        &self,
-        _: CatalogueCommand,
-        _: Duration,
-    ) -> Proposal<'_, CatalogueOutcome> {
+    fn propose_own_change(&self, _: CatalogueCommand, _: Duration) -> Proposal<'_, CatalogueOutcome> {
         refused()
     }
 
-    fn propose_people(
-        &self,
-        _: Option<AuditEntry>,
-        _: PeopleCommand,
-        _: Duration,
-    ) -> Proposal<'_, PeopleOutcome> {
+    fn propose_people(&self, _: Option<AuditEntry>, _: PeopleCommand, _: Duration) -> Proposal<'_, PeopleOutcome> {
         refused()
     }
 
     fn read_people(&self, look: &mut dyn FnMut(&People, Freshness)) {
-        self.replicas
-            .people
-            .read(|people, _, _| look(people, FRESH));
+        self.replicas.people.read(|people, _, _| look(people, FRESH));
     }
 
     from_catalogue! {
@@ -236,15 +195,10 @@ impl BlobStore for UnstartedNode {
         })
     }
 
-    fn read_range(
-        &self,
-        key: BlobKey,
-        range: Range<u64>,
-    ) -> BoxFuture<'_, Result<Bytes, BlobError>> {
+    fn read_range(&self, key: BlobKey, range: Range<u64>) -> BoxFuture<'_, Result<Bytes, BlobError>> {
         Box::pin(async move {
             let bytes = BlobStore::read(self, key).await?;
-            let within =
-                |at: u64| usize::try_from(at).map_or(bytes.len(), |at| at.min(bytes.len()));
+            let within = |at: u64| usize::try_from(at).map_or(bytes.len(), |at| at.min(bytes.len()));
             Ok(bytes.slice(within(range.start)..within(range.end)))
         })
     }

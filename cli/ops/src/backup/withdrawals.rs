@@ -42,9 +42,7 @@ impl Withdrawals {
         secrets: &PeopleSecrets,
     ) -> Result<BTreeSet<(HouseId, BuyerId)>, BackupError> {
         let kept_admins = Grants::apply_later(&self.grants, state)?;
-        self.erased
-            .iter()
-            .try_for_each(|list| list.apply(state, secrets))?;
+        self.erased.iter().try_for_each(|list| list.apply(state, secrets))?;
         Ok(kept_admins)
     }
 }

@@ -147,7 +147,5 @@ fn check_that_all_differ(roster: &[u128]) -> Result<(), Flaw> {
 pub(super) fn parse(digits: &[u8]) -> Option<u128> {
     let text = std::str::from_utf8(digits).ok()?;
     let is_hex = text.len() == DIGITS && text.bytes().all(|digit| digit.is_ascii_hexdigit());
-    is_hex
-        .then(|| u128::from_str_radix(text, 16).ok())
-        .flatten()
+    is_hex.then(|| u128::from_str_radix(text, 16).ok()).flatten()
 }

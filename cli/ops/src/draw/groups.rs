@@ -30,10 +30,7 @@ pub(super) struct Groups {
 impl Groups {
     pub(super) fn new(head: &DrawFileHead) -> Result<Self, Flaw> {
         let tag = |text: &String| parse(text.as_bytes()).map(GroupTag);
-        let exempt: Option<Vec<_>> = head
-            .exempt
-            .as_ref()
-            .and_then(|all| all.iter().map(tag).collect());
+        let exempt: Option<Vec<_>> = head.exempt.as_ref().and_then(|all| all.iter().map(tag).collect());
         let exempt = exempt.filter(|all| all.is_sorted());
         Ok(Self {
             exempt: exempt.ok_or(Flaw::Field("exempt"))?,
@@ -48,8 +45,7 @@ impl Groups {
     pub(super) fn add(&mut self, index: u32, rest: &[u8]) -> Option<GroupTag> {
         let (digits, rest) = rest.strip_prefix(b" ")?.split_at_checked(DIGITS)?;
         if !rest.is_empty() {
-            (rest.strip_prefix(b" ")? == UNVERIFIED.as_bytes())
-                .then(|| self.unverified.push(index))?;
+            (rest.strip_prefix(b" ")? == UNVERIFIED.as_bytes()).then(|| self.unverified.push(index))?;
         }
         if digits == NO_GROUP {
             return Some(GroupTag::NONE);

@@ -29,9 +29,7 @@ pub enum Flaw {
     Head(String),
     #[error("this release cannot read the format `{0}`")]
     Format(String),
-    #[error(
-        "line {0} is not a pseudonym, or lacks the tag of its format (32 hexadecimal digits each)"
-    )]
+    #[error("line {0} is not a pseudonym, or lacks the tag of its format (32 hexadecimal digits each)")]
     Line(usize),
     #[error("`{0}` has no valid value")]
     Field(&'static str),

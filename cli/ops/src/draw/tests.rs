@@ -154,10 +154,7 @@ fn drawn_with_groups(people: u64) -> WaitingRoom {
 }
 
 fn file_with_groups(room: &WaitingRoom) -> String {
-    let exempt = room
-        .exemptions()
-        .iter()
-        .map(|it| format!("{:032x}", it.group.0));
+    let exempt = room.exemptions().iter().map(|it| format!("{:032x}", it.group.0));
     let head = DrawFileHead {
         format: draw::format(true).to_owned(),
         event_id: text::id(5),
@@ -178,11 +175,7 @@ fn a_draw_with_groups_is_repeated_and_every_change_of_a_group_is_found() {
     assert_eq!(verified.moved(), 14);
     let order = room.draw().expect("drawn");
     let person = |position| room.roster()[order.index(position).expect("drawn") as usize];
-    assert!(
-        verified
-            .queue()
-            .eq((0..400).map(|it| pseudonym(&KEY, person(it))))
-    );
+    assert!(verified.queue().eq((0..400).map(|it| pseudonym(&KEY, person(it)))));
 
     let [none, first, second] = [0, 1, 2].map(|tag| format!("{tag:032x}"));
     let flaw = |from: &str, to: &str| {
@@ -248,29 +241,17 @@ fn a_draw_is_repeated_from_its_file_and_every_change_is_found() {
     assert!(matches!(with(|draw| draw.round += 1), Flaw::Round { .. }));
     let forged = with(|draw| draw.signature = Some(text::hex(&test_value(9))));
     assert_eq!(forged, Flaw::Signature);
-    assert_eq!(
-        with(|draw| draw.signature = Some(String::new())),
-        Flaw::Signature
-    );
-    assert!(matches!(
-        with(|draw| draw.signature = None),
-        Flaw::NotDrawn(_)
-    ));
+    assert_eq!(with(|draw| draw.signature = Some(String::new())), Flaw::Signature);
+    assert!(matches!(with(|draw| draw.signature = None), Flaw::NotDrawn(_)));
     // The roster was closed when the value was known.
     let late = with(|draw| draw.closed_at = "2027-01-15T08:00:03Z".to_owned());
     assert!(matches!(late, Flaw::Round { .. }), "{late}");
-    assert_eq!(
-        with(|draw| draw.beacon = "mine".to_owned()),
-        Flaw::Field("beacon")
-    );
+    assert_eq!(with(|draw| draw.beacon = "mine".to_owned()), Flaw::Field("beacon"));
 
     let mut broken = file(draw, &roster);
     broken.truncate(broken.len() - 5);
     assert_eq!(DrawFile::verify(&*broken).err(), Some(Flaw::Line(101)));
-    assert!(matches!(
-        DrawFile::verify(&b""[..]).err(),
-        Some(Flaw::Head(_))
-    ));
+    assert!(matches!(DrawFile::verify(&b""[..]).err(), Some(Flaw::Head(_))));
 }
 
 #[test]
@@ -321,11 +302,7 @@ fn a_persons_proof_is_small_and_every_change_is_found() {
     reason = "the duration is printed, not judged"
 )]
 fn the_draw_of_two_million_people_is_repeated() {
-    let people = if cfg!(debug_assertions) {
-        20_000
-    } else {
-        2_000_000
-    };
+    let people = if cfg!(debug_assertions) { 20_000 } else { 2_000_000 };
     let room = drawn_with_groups(people);
     let file = file_with_groups(&room);
     let began = std::time::Instant::now();

@@ -46,8 +46,7 @@ mod tests {
 
     #[test]
     fn only_a_wrong_clock_is_corrected() {
-        let compare =
-            |shop| Clock::compare(Timestamp(shop), Timestamp(900_000), Timestamp(1_100_000));
+        let compare = |shop| Clock::compare(Timestamp(shop), Timestamp(900_000), Timestamp(1_100_000));
         assert_eq!(compare(1_120_000).offset_ms, 0);
         assert_eq!(compare(880_000).offset_ms, 0);
         assert_eq!(compare(1_120_001).offset_ms, 120_001);

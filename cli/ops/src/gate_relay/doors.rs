@@ -25,9 +25,7 @@ impl Doors {
     pub fn of(event: &Value) -> Result<Self, String> {
         let doors = Option::<Vec<DoorRules>>::deserialize(&event["doors"]);
         let doors = doors.map_err(|error| format!("the event's doors: {error}"))?;
-        let exclusive = event["exclusive_doors"]
-            .as_array()
-            .map_or(&[][..], Vec::as_slice);
+        let exclusive = event["exclusive_doors"].as_array().map_or(&[][..], Vec::as_slice);
         let rules = doors.iter().flatten().map(|door| {
             let invalid = |(field, detail)| format!("{field} of {}: {detail}", door.name);
             let rules = after_sale::gate::door_rules::read_door_rules(door).map_err(invalid);

@@ -35,13 +35,8 @@ pub enum Stream {
 }
 
 impl Listener {
-    pub fn new(
-        listener: TcpListener,
-        certificate: Option<(Vec<u8>, Vec<u8>)>,
-    ) -> Result<Self, Error> {
-        let acceptor = certificate
-            .map(|(chain, key)| acceptor(&chain, &key))
-            .transpose();
+    pub fn new(listener: TcpListener, certificate: Option<(Vec<u8>, Vec<u8>)>) -> Result<Self, Error> {
+        let acceptor = certificate.map(|(chain, key)| acceptor(&chain, &key)).transpose();
         let acceptor = acceptor.map_err(Error::Certificate)?;
         let address = listener.local_addr();
         let address = address.map_err(|error| Error::Certificate(error.to_string()))?;
@@ -52,11 +47,7 @@ impl Listener {
     }
 }
 
-async fn accept_all(
-    listener: TcpListener,
-    acceptor: Option<TlsAcceptor>,
-    ready: mpsc::Sender<(Stream, SocketAddr)>,
-) {
+async fn accept_all(listener: TcpListener, acceptor: Option<TlsAcceptor>, ready: mpsc::Sender<(Stream, SocketAddr)>) {
     loop {
         let accepted = tokio::select! {
             biased;
@@ -130,11 +121,7 @@ impl axum::serve::Listener for Listener {
 }
 
 impl AsyncRead for Stream {
-    fn poll_read(
-        self: Pin<&mut Self>,
-        context: &mut Context<'_>,
-        buffer: &mut ReadBuf<'_>,
-    ) -> Poll<io::Result<()>> {
+    fn poll_read(self: Pin<&mut Self>, context: &mut Context<'_>, buffer: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
         match self.get_mut() {
             Self::Plain(stream) => Pin::new(stream).poll_read(context, buffer),
             Self::Tls(stream) => Pin::new(stream).poll_read(context, buffer),
@@ -143,11 +130,7 @@ impl AsyncRead for Stream {
 }
 
 impl AsyncWrite for Stream {
-    fn poll_write(
-        self: Pin<&mut Self>,
-        context: &mut Context<'_>,
-        bytes: &[u8],
-    ) -> Poll<io::Result<usize>> {
+    fn poll_write(self: Pin<&mut Self>, context: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
         match self.get_mut() {
             Self::Plain(stream) => Pin::new(stream).poll_write(context, bytes),
             Self::Tls(stream) => Pin::new(stream).poll_write(context, bytes),

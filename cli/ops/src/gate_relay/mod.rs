@@ -82,8 +82,7 @@ pub struct GateRelay {
 impl GateRelay {
     pub async fn open(options: Options) -> Result<Self, Error> {
         let listener = listener::Listener::new(options.listener, options.certificate)?;
-        let upstream =
-            Upstream::open(&options.directory, &options.shop, options.setup_code).await?;
+        let upstream = Upstream::open(&options.directory, &options.shop, options.setup_code).await?;
         let relay = Relay::open(&options.directory, upstream).await?;
         Ok(Self {
             relay: Arc::new(relay),

@@ -52,9 +52,7 @@ struct Records {
 impl Relay {
     pub async fn open(directory: &Path, upstream: Upstream) -> Result<Self, Error> {
         let (event, clock) = upstream.load_event().await?;
-        let tickets = upstream
-            .load(&calls::gate_tickets(), "tickets.json")
-            .await?;
+        let tickets = upstream.load(&calls::gate_tickets(), "tickets.json").await?;
         let damaged = |what| Error::Damaged {
             path: directory.join("tickets.json"),
             what,
@@ -312,11 +310,7 @@ struct ChangesQuery {
     after: String,
 }
 
-async fn changes(
-    State(relay): State<Arc<Relay>>,
-    Query(query): Query<ChangesQuery>,
-    headers: HeaderMap,
-) -> Response {
+async fn changes(State(relay): State<Arc<Relay>>, Query(query): Query<ChangesQuery>, headers: HeaderMap) -> Response {
     if door(&relay, &headers).is_none() {
         return unknown_phone();
     }
@@ -331,11 +325,7 @@ async fn changes(
 }
 
 /// Forwards a search to the shop. The relay has no readable names, so it cannot search while it is offline.
-async fn search(
-    State(relay): State<Arc<Relay>>,
-    Query(query): Query<SearchQuery>,
-    headers: HeaderMap,
-) -> Response {
+async fn search(State(relay): State<Arc<Relay>>, Query(query): Query<SearchQuery>, headers: HeaderMap) -> Response {
     let Some(door) = door(&relay, &headers) else {
         return unknown_phone();
     };
@@ -366,11 +356,7 @@ struct ScansRequest {
     scans: Vec<ScanRequest>,
 }
 
-async fn scans(
-    State(relay): State<Arc<Relay>>,
-    headers: HeaderMap,
-    Json(request): Json<ScansRequest>,
-) -> Response {
+async fn scans(State(relay): State<Arc<Relay>>, headers: HeaderMap, Json(request): Json<ScansRequest>) -> Response {
     let Some(door) = door(&relay, &headers) else {
         return unknown_phone();
     };
@@ -390,9 +376,7 @@ async fn scans(
         Ok::<_, std::io::Error>((results, records.book.people_in(records.clock.now())))
     });
     match recorded.await {
-        Ok(Ok((results, people_in))) => {
-            Json(json!({"results": results, "people_in": people_in})).into_response()
-        }
+        Ok(Ok((results, people_in))) => Json(json!({"results": results, "people_in": people_in})).into_response(),
         Ok(Err(error)) => {
             // What the relay cannot keep, the phone has to keep.
             tracing::error!(%error, "scans were not stored");

@@ -4,9 +4,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use api_types::client::{Call, calls};
-use api_types::gate::{
-    DeviceRequest, FoundTickets, ScanKind, ScanRequest, ScansRequest, SearchQuery,
-};
+use api_types::gate::{DeviceRequest, FoundTickets, ScanKind, ScanRequest, ScansRequest, SearchQuery};
 use catalogue::text;
 use ring::rand::{SecureRandom, SystemRandom};
 use serde_json::{Value, json};
@@ -55,18 +53,12 @@ pub enum Failure {
 
 impl Upstream {
     /// Connects with the key of an earlier start, or gets one for `setup_code`.
-    pub async fn open(
-        directory: &Path,
-        shop: &str,
-        setup_code: Option<String>,
-    ) -> Result<Self, Error> {
+    pub async fn open(directory: &Path, shop: &str, setup_code: Option<String>) -> Result<Self, Error> {
         let refused = |why: String| Error::Refused {
             shop: shop.to_owned(),
             why,
         };
-        let uri: http::Uri = shop
-            .parse()
-            .map_err(|_| refused("not an address".to_owned()))?;
+        let uri: http::Uri = shop.parse().map_err(|_| refused("not an address".to_owned()))?;
         let trust = system_trust(None).map_err(refused)?;
         let mut upstream = Self {
             directory: directory.to_owned(),
@@ -194,10 +186,7 @@ impl Upstream {
 
     /// Returns the answer as a JSON document: the relay stores it and passes it to phones, including members that it does not know.
     pub async fn call<T, Q>(&self, call: &Call<T, Q>) -> Result<Value, Failure> {
-        let header = self
-            .authorization
-            .as_deref()
-            .map(|it| ("Authorization", it));
+        let header = self.authorization.as_deref().map(|it| ("Authorization", it));
         let request = Request {
             method: call.method().as_str(),
             path: call.target(),
@@ -265,11 +254,7 @@ mod tests {
     /// A shop whose first answer is lost. Its setup codes work for one device, which it names in the key.
     async fn pair(State(has_lost): State<Arc<AtomicBool>>, Json(request): Json<Value>) -> Response {
         if has_lost.swap(true, Ordering::SeqCst) {
-            (
-                StatusCode::CREATED,
-                Json(json!({"token": request["device"]})),
-            )
-                .into_response()
+            (StatusCode::CREATED, Json(json!({"token": request["device"]}))).into_response()
         } else {
             StatusCode::BAD_GATEWAY.into_response()
         }

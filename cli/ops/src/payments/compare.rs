@@ -53,23 +53,14 @@ pub struct Comparison {
 fn is_pending(attempt: &AttemptView) -> bool {
     matches!(
         attempt.state.as_str(),
-        "authorizing"
-            | "awaitingbuyer"
-            | "resuming"
-            | "cancelling"
-            | "capturing"
-            | "refunding"
-            | "refundaccepted"
+        "authorizing" | "awaitingbuyer" | "resuming" | "cancelling" | "capturing" | "refunding" | "refundaccepted"
     )
 }
 
 /// What the provider has of a payment, in minor units of its currency.
 fn kept(payment: &ProviderPaymentView) -> i128 {
     match &payment.settlement {
-        Some(lines) => lines
-            .balances
-            .get(&payment.currency)
-            .map_or(0, |it| i128::from(*it)),
+        Some(lines) => lines.balances.get(&payment.currency).map_or(0, |it| i128::from(*it)),
         None => i128::from(payment.captured) - i128::from(payment.disputed),
     }
 }
@@ -89,10 +80,7 @@ fn other_currencies(payment: &ProviderPaymentView) -> String {
 }
 
 fn is_reserved(payment: &ProviderPaymentView) -> bool {
-    matches!(
-        payment.state.as_str(),
-        "authorized" | "awaiting_buyer" | "processing"
-    )
+    matches!(payment.state.as_str(), "authorized" | "awaiting_buyer" | "processing")
 }
 
 /// Whether the list of a payment's account can lack money that has moved at this time.
@@ -147,9 +135,7 @@ pub fn compare(books: &Books) -> Comparison {
             continue;
         };
         let times = order.postings.iter().map(|it| it.at_ms);
-        let last_ms = times
-            .chain(order.suspensions.iter().map(|it| it.at_ms))
-            .max();
+        let last_ms = times.chain(order.suspensions.iter().map(|it| it.at_ms)).max();
         let references = payments.iter().map(|it| &it.reference);
         let mut references = references.chain([&order.reference]);
         if let Some(why) = explain(order, &payments) {
@@ -202,8 +188,7 @@ fn explain(order: &PostedOrderView, payments: &[&ProviderPaymentView]) -> Option
     let uncleared: i128 = lines().map(|it| i128::from(it.uncleared)).sum();
     let sum: i128 = payments.iter().map(|it| kept(it)).sum();
     let gap = sum - uncleared - order.balance(provider);
-    let is_payment =
-        |it: &&PostingView| it.kind == PostingKind::Payment.name() && it.debit == provider;
+    let is_payment = |it: &&PostingView| it.kind == PostingKind::Payment.name() && it.debit == provider;
     let paid: i128 = order
         .postings
         .iter()
@@ -269,15 +254,9 @@ fn judge_unposted(payment: &ProviderPaymentView, attempt: Option<&AttemptView>) 
     let (state, kept, currency) = (&payment.state, kept(payment), &payment.currency);
     // The sale is about to be posted, or the buyer has the money from the organizer.
     let stays = |attempt: &AttemptView| {
-        matches!(attempt.state.as_str(), "captured" | "returnedotherwise")
-            && kept == i128::from(attempt.amount)
+        matches!(attempt.state.as_str(), "captured" | "returnedotherwise") && kept == i128::from(attempt.amount)
     };
     let fits = !is_odd(payment, currency) && (kept == 0 || attempt.is_some_and(stays));
     let other = other_currencies(payment);
-    (!fits).then(|| {
-        format!(
-            "{state}, {}{other} kept, for no order",
-            money(kept, currency)
-        )
-    })
+    (!fits).then(|| format!("{state}, {}{other} kept, for no order", money(kept, currency)))
 }

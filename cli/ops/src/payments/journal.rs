@@ -118,9 +118,7 @@ struct Booking<'a> {
 impl Booking<'_> {
     /// `entries`: accounts with their debits and credits.
     fn write(&self, lines: &mut Vec<Line>, currency: &str, entries: &[(&str, u64, u64)]) {
-        let moved = entries
-            .iter()
-            .filter(|(_, debit, credit)| debit + credit > 0);
+        let moved = entries.iter().filter(|(_, debit, credit)| debit + credit > 0);
         lines.extend(moved.map(|&(account, debit, credit)| Line {
             at: Timestamp(self.at_ms),
             event: self.event.to_owned(),
@@ -159,9 +157,8 @@ impl Booking<'_> {
 /// The journal, ordered by time.
 pub fn journal(books: &Books, selection: &Selection) -> Vec<Line> {
     let listed = books.provider.iter();
-    let mut listed: BTreeMap<&str, &ProviderPaymentView> = listed
-        .map(|payment| (&*payment.reference, payment))
-        .collect();
+    let mut listed: BTreeMap<&str, &ProviderPaymentView> =
+        listed.map(|payment| (&*payment.reference, payment)).collect();
     let mut lines = Vec::new();
     for order in &books.orders {
         let payment = listed.remove(&*order.reference);
@@ -191,11 +188,7 @@ pub fn journal(books: &Books, selection: &Selection) -> Vec<Line> {
 }
 
 /// `listed`: the order's payment in the provider's list.
-fn write_order(
-    lines: &mut Vec<Line>,
-    order: &PostedOrderView,
-    mut listed: Option<&ProviderPaymentView>,
-) {
+fn write_order(lines: &mut Vec<Line>, order: &PostedOrderView, mut listed: Option<&ProviderPaymentView>) {
     let booking_at = |at_ms| Booking {
         at_ms,
         event: &order.event,
@@ -205,15 +198,10 @@ fn write_order(
     for posting in &order.postings {
         let booking = booking_at(posting.at_ms);
         let (debit, credit, amount) = (&*posting.debit, &*posting.credit, posting.amount);
-        let is_online_payment =
-            posting.kind == PostingKind::Payment.name() && debit == Account::Provider.name();
+        let is_online_payment = posting.kind == PostingKind::Payment.name() && debit == Account::Provider.name();
         let payment = listed.take_if(|_| is_online_payment);
         let fee = payment.and_then(|it| it.fee).unwrap_or(0).min(amount);
-        let entries = [
-            (debit, amount - fee, 0),
-            (PROVIDER_FEES, fee, 0),
-            (credit, 0, amount),
-        ];
+        let entries = [(debit, amount - fee, 0), (PROVIDER_FEES, fee, 0), (credit, 0, amount)];
         booking.write(lines, &order.currency, &entries);
         if let Some(payment) = payment {
             booking.write_foreign_fee(lines, payment);

@@ -10,8 +10,7 @@ use std::time::Duration;
 
 use ledger::payments::DEFAULT_ACCOUNT;
 use server::admin::{
-    AttemptView, AttemptsView, PostedOrderView, PostingsView, ProviderPageView,
-    ProviderPaymentView, StatusView,
+    AttemptView, AttemptsView, PostedOrderView, PostingsView, ProviderPageView, ProviderPaymentView, StatusView,
 };
 use server::archive_view::ArchiveView;
 
@@ -98,9 +97,7 @@ impl Books {
             }
             tokio::time::sleep(READING_PAUSE).await;
         }
-        Err(node.unexpected(format!(
-            "with incomplete books {READINGS_MAX} times: {obstacle}"
-        )))
+        Err(node.unexpected(format!("with incomplete books {READINGS_MAX} times: {obstacle}")))
     }
 
     /// The account of an order's payment, if the node's settings no longer have it.
@@ -115,16 +112,8 @@ impl Books {
     }
 
     /// Reads the shards and then the archive. `Err`: the reason why some orders may have been in neither when it was read.
-    async fn fetch_ledgers(
-        &mut self,
-        node: &AdminClient,
-        groups: &[u32],
-    ) -> Result<Result<(), String>, AdminError> {
-        let restored = || {
-            Ok(Err(
-                "an event was restored from the archive meanwhile".to_owned()
-            ))
-        };
+    async fn fetch_ledgers(&mut self, node: &AdminClient, groups: &[u32]) -> Result<Result<(), String>, AdminError> {
+        let restored = || Ok(Err("an event was restored from the archive meanwhile".to_owned()));
         (self.orders, self.ledger) = Default::default();
         let before: ArchiveView = node.get_json("/admin/archive").await?;
         for &group in groups {
@@ -137,15 +126,13 @@ impl Books {
             return Ok(Err(mismatch.clone()));
         }
         // Twice the number of restores so far.
-        let returns =
-            |archive: &ArchiveView| archive.generation.abs_diff(archive.events.len() as u64);
+        let returns = |archive: &ArchiveView| archive.generation.abs_diff(archive.events.len() as u64);
         if returns(&before) != returns(&after) {
             return restored();
         }
         // Shards have an event for a moment after it was archived, and before it is restored.
         let archived: BTreeSet<&str> = after.events.iter().map(|it| &*it.event).collect();
-        self.orders
-            .retain(|order| !archived.contains(&*order.event));
+        self.orders.retain(|order| !archived.contains(&*order.event));
         // An order without postings since the start of the provider's list has no payment in it.
         let since_ms = self.since_ms;
         let is_recent = |last_ms: u64| last_ms.saturating_add(CLOCK_DIFFERENCE_MS_MAX) >= since_ms;
@@ -180,11 +167,7 @@ impl Books {
     }
 
     /// `false`: the query names an event that is no longer archived.
-    async fn fetch_postings(
-        &mut self,
-        node: &AdminClient,
-        query: &str,
-    ) -> Result<bool, AdminError> {
+    async fn fetch_postings(&mut self, node: &AdminClient, query: &str) -> Result<bool, AdminError> {
         let tax = if self.has_tax { "&tax=true" } else { "" };
         let mut after = String::new();
         loop {

@@ -2,8 +2,8 @@ use std::collections::BTreeMap;
 
 use ledger::Timestamp;
 use server::admin::{
-    AttemptId, AttemptView, ForeignFee, PostedOrderView, PostedSuspensionView, PostingView,
-    ProviderPaymentView, SettlementView, StatedTaxView,
+    AttemptId, AttemptView, ForeignFee, PostedOrderView, PostedSuspensionView, PostingView, ProviderPaymentView,
+    SettlementView, StatedTaxView,
 };
 
 use super::Books;
@@ -89,10 +89,7 @@ fn equal_books_have_no_difference_and_every_kind_of_difference_is_named() {
         ],
         orders: vec![
             order("paid", &[PAID]),
-            order(
-                "partly",
-                &[PAID, refund, ("payout", "pending_refunds", "provider", 40)],
-            ),
+            order("partly", &[PAID, refund, ("payout", "pending_refunds", "provider", 40)]),
             order(
                 "credit",
                 &[
@@ -103,10 +100,7 @@ fn equal_books_have_no_difference_and_every_kind_of_difference_is_named() {
             ),
             order("surcharge", &[PAID, ("payment", "card", "sales", 20)]),
             order("cash", &[("payment", "cash", "sales", 100)]),
-            order(
-                "disputed",
-                &[PAID, ("chargeback", "chargebacks", "provider", 30)],
-            ),
+            order("disputed", &[PAID, ("chargeback", "chargebacks", "provider", 30)]),
         ],
         ledger: vec![AttemptView {
             id: attempt_id("waits"),
@@ -129,24 +123,15 @@ fn equal_books_have_no_difference_and_every_kind_of_difference_is_named() {
         (|books| drop(books.orders.remove(0)), "for no order"),
         (|books| books.provider[0].captured = 99, "keeps €0.99"),
         (|books| books.provider[0].disputed = 100, "keeps €0;"),
-        (
-            |books| books.provider[0].currency = "USD".to_owned(),
-            "keeps $1;",
-        ),
+        (|books| books.provider[0].currency = "USD".to_owned(), "keeps $1;"),
         (|books| books.provider[1].captured = 100, "worth €0.60"),
-        (
-            |books| books.provider[2].state = "authorized".to_owned(),
-            "authorized",
-        ),
+        (|books| books.provider[2].state = "authorized".to_owned(), "authorized"),
     ];
     for (change, expected) in changes {
         let mut changed = books.clone();
         change(&mut changed);
         let found = Vec::from_iter(compare(&changed).differences);
-        assert!(
-            found.len() == 1 && found[0].what.contains(expected),
-            "{found:?}"
-        );
+        assert!(found.len() == 1 && found[0].what.contains(expected), "{found:?}");
     }
 
     let recent = Books {

@@ -54,10 +54,7 @@ pub enum RecoverError {
     #[error("{path}: {source}")]
     DataDir { path: PathBuf, source: ReplayError },
     #[error("{path}: {source}")]
-    File {
-        path: PathBuf,
-        source: std::io::Error,
-    },
+    File { path: PathBuf, source: std::io::Error },
     /// The arguments, the configuration and the data directories do not fit together.
     #[error("{0}")]
     Invalid(String),
@@ -72,13 +69,8 @@ pub enum RecoverError {
     )]
     StillRunning { running: BTreeSet<u64> },
     #[error("group {group}: {source}")]
-    Apply {
-        group: u32,
-        source: OfflineReplicaError,
-    },
-    #[error(
-        "the surviving groups are inconsistent, however far they are rolled back: {0}. Restore a backup instead"
-    )]
+    Apply { group: u32, source: OfflineReplicaError },
+    #[error("the surviving groups are inconsistent, however far they are rolled back: {0}. Restore a backup instead")]
     Inconsistent(String),
     #[error(transparent)]
     Write(#[from] BackupError),
@@ -150,11 +142,7 @@ pub async fn inspect_truncated(
     survivors.insert(node, groups);
     for dir in also {
         let (node, other, groups) = read_data_dir(dir, &config).await?;
-        if let Some((own, other)) = origin
-            .as_ref()
-            .zip(other)
-            .filter(|(own, other)| own.id != other.id)
-        {
+        if let Some((own, other)) = origin.as_ref().zip(other).filter(|(own, other)| own.id != other.id) {
             return Err(RecoverError::Invalid(format!(
                 "{}: it was restored from another state than this node. It has {other}. This node has {own}",
                 dir.display()
@@ -224,7 +212,9 @@ pub async fn inspect_truncated(
     let files = Files::in_data_dirs(&dirs, needed.iter().copied())?;
     warnings.extend(files.missing(&needed).map(|key| {
         let name = blob_file(key);
-        format!("no survivor has an intact copy of {key}. Copy {name} from a backup to that path in the new data directory")
+        format!(
+            "no survivor has an intact copy of {key}. Copy {name} from a backup to that path in the new data directory"
+        )
     }));
     Ok(Recovery {
         files,
@@ -300,9 +290,7 @@ fn no_data(group: u32) -> RecoverError {
 }
 
 fn describe(group: u32, node: u64, data: &SurvivingGroup, is_complete: bool) -> RecoveredGroup {
-    let last = data
-        .last
-        .map_or((0, 0), |LogPosition { term, index }| (term, index));
+    let last = data.last.map_or((0, 0), |LogPosition { term, index }| (term, index));
     RecoveredGroup {
         group,
         node,
@@ -377,18 +365,10 @@ impl Recovery {
         restore::raise(&mut self.state, &entry)?;
         let secrets = people_secrets(&new)?;
         let kept_admins = withdrawals.apply(&mut self.state, &secrets)?;
-        restore::set_origin_cluster(
-            &mut self.state,
-            &self.files,
-            old.origin_cluster_id(),
-            &entry,
-        )?;
+        restore::set_origin_cluster(&mut self.state, &self.files, old.origin_cluster_id(), &entry)?;
         let access = Access::of(&self.state, &secrets);
         let admin = first_admin(&self.state, &secrets);
-        let source = format!(
-            "the data of nodes {:?} of cluster {}",
-            self.survivors, old.cluster_id
-        );
+        let source = format!("the data of nodes {:?} of cluster {}", self.survivors, old.cluster_id);
         let contents = Contents {
             state: &self.state,
             files: &self.files,

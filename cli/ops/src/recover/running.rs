@@ -33,11 +33,7 @@ pub(super) struct Others<'a> {
 
 impl<'a> Others<'a> {
     /// Adds the replicas of running members to `survivors` where they have longer logs.
-    pub(super) async fn read(
-        config: &'a Config,
-        origin: Option<&'a Origin>,
-        survivors: &mut Survivors,
-    ) -> Self {
+    pub(super) async fn read(config: &'a Config, origin: Option<&'a Origin>, survivors: &mut Survivors) -> Self {
         let mut others = Self {
             config,
             origin,
@@ -65,20 +61,11 @@ impl<'a> Others<'a> {
     }
 
     async fn connect_new_members(&mut self, survivors: &Survivors) {
-        let groups: BTreeSet<u32> = survivors
-            .values()
-            .flat_map(BTreeMap::keys)
-            .copied()
-            .collect();
-        let copies = groups
-            .into_iter()
-            .filter_map(|group| best_copy(survivors, group));
-        let mut members: BTreeMap<u64, String> =
-            copies.flat_map(|(_, data)| data.members.clone()).collect();
+        let groups: BTreeSet<u32> = survivors.values().flat_map(BTreeMap::keys).copied().collect();
+        let copies = groups.into_iter().filter_map(|group| best_copy(survivors, group));
+        let mut members: BTreeMap<u64, String> = copies.flat_map(|(_, data)| data.members.clone()).collect();
         members.retain(|node, _| {
-            !survivors.contains_key(node)
-                && !self.tried.contains_key(node)
-                && *node != node_id::LOST
+            !survivors.contains_key(node) && !self.tried.contains_key(node) && *node != node_id::LOST
         });
         let configured = self.config.peer_map();
         for (node, address) in &mut members {
@@ -86,9 +73,7 @@ impl<'a> Others<'a> {
                 address.clone_from(present);
             }
         }
-        let connecting = members
-            .iter()
-            .map(|(node, address)| self.connect(*node, address));
+        let connecting = members.iter().map(|(node, address)| self.connect(*node, address));
         let connected = join_all(connecting).await;
         for ((node, address), connected) in members.into_iter().zip(connected) {
             self.tried.insert(node, address);
@@ -106,23 +91,14 @@ impl<'a> Others<'a> {
             peer,
             ..
         } = *self.config;
-        let mut own = NodeConfig::new(
-            cluster_id.as_u128(),
-            node_id,
-            peer,
-            BTreeMap::new(),
-            Vec::new(),
-        );
+        let mut own = NodeConfig::new(cluster_id.as_u128(), node_id, peer, BTreeMap::new(), Vec::new());
         own.tls = server::peer_tls(self.config).map_err(|error| format!("tls: {error}"))?;
         RunningSurvivor::connect(&own, self.origin, node, address).await
     }
 
     async fn read_group(&mut self, node: u64, group: u32, survivors: &mut Survivors) {
         let known = best_copy(survivors, group).and_then(|(_, data)| data.last);
-        let survivor = self
-            .running
-            .get_mut(&node)
-            .expect("only running members are read");
+        let survivor = self.running.get_mut(&node).expect("only running members are read");
         match survivor.group_after(group, known).await {
             Ok(Some(data)) => drop(survivors.entry(node).or_default().insert(group, data)),
             Ok(None) => {}
@@ -141,9 +117,7 @@ impl<'a> Others<'a> {
     /// `incomplete` has the members of each group of which no majority was read.
     pub(super) fn unread(&self, incomplete: &BTreeMap<u32, BTreeSet<u64>>) -> Vec<UnreadMember> {
         let unread = self.failures.iter().map(|(&node, reason)| {
-            let groups = incomplete
-                .iter()
-                .filter(|(_, members)| members.contains(&node));
+            let groups = incomplete.iter().filter(|(_, members)| members.contains(&node));
             UnreadMember {
                 node,
                 address: self.tried[&node].clone(),

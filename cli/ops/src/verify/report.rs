@@ -189,10 +189,7 @@ impl VerificationReport {
             }
         }
         if self.events_archived > 0 {
-            lines.push(format!(
-                "  archived events included: {}",
-                self.events_archived
-            ));
+            lines.push(format!("  archived events included: {}", self.events_archived));
         }
         lines
     }

@@ -52,12 +52,7 @@ fn next_step(setup: &Setup) -> Result<Response, Stop> {
     Ok(redirect(Step::next(&setup.draft.answers()?).path()))
 }
 
-async fn read_form(
-    setup: &Setup,
-    headers: &HeaderMap,
-    body: Body,
-    bytes_max: usize,
-) -> Result<Form, Stop> {
+async fn read_form(setup: &Setup, headers: &HeaderMap, body: Body, bytes_max: usize) -> Result<Form, Stop> {
     if !is_same_origin(headers, Some(&setup.draft.site.domain.url())) {
         return Err(Stop::ForeignForm);
     }
@@ -89,11 +84,7 @@ pub async fn show(
 }
 
 /// Binds the link to the browser.
-pub async fn begin(
-    State(setup): State<Arc<Setup>>,
-    headers: HeaderMap,
-    body: Body,
-) -> Result<Response, Stop> {
+pub async fn begin(State(setup): State<Arc<Setup>>, headers: HeaderMap, body: Body) -> Result<Response, Stop> {
     let form = read_form(&setup, &headers, body, BEGIN_BYTES_MAX).await?;
     let (token, cookie) = (form.get("token"), COOKIES.read(&headers, COOKIE));
     // A request without a valid link does not wait for the turn.
@@ -111,11 +102,7 @@ pub async fn begin(
 }
 
 /// Lets only the bound browser reach the steps, and gives their handlers a [`Visit`] and the submitted [`Form`].
-pub async fn guard(
-    State(setup): State<Arc<Setup>>,
-    request: Request,
-    next: Next,
-) -> Result<Response, Stop> {
+pub async fn guard(State(setup): State<Arc<Setup>>, request: Request, next: Next) -> Result<Response, Stop> {
     if request.method().is_safe() {
         return visit(&setup, request, next).await;
     }

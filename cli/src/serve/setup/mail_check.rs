@@ -112,11 +112,7 @@ fn explain(finding: &Finding, form: &mut Form) {
             "This address cannot send emails",
             "Use an address at a domain of yours",
         ),
-        "server" => (
-            Some("server"),
-            "The server was not found",
-            "Check its spelling",
-        ),
+        "server" => (Some("server"), "The server was not found", "Check its spelling"),
         "connection" => (
             Some("port"),
             "The server cannot be reached",
@@ -142,9 +138,7 @@ fn explain(finding: &Finding, form: &mut Form) {
     let fits_form = |remedy: &&str| !remedy.contains("mail.") && !remedy.contains("://");
     let own = finding.remedy.as_deref().and_then(|own| {
         let reworded = REWORDED.into_iter().find(|(words, _)| own.contains(words));
-        reworded
-            .map(|(_, text)| text)
-            .or(Some(own).filter(fits_form))
+        reworded.map(|(_, text)| text).or(Some(own).filter(fits_form))
     });
     let cause = finding.text.trim_end_matches('.');
     let text = format!("{summary}: {cause}. {}", sentence(own.unwrap_or(remedy)));

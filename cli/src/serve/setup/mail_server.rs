@@ -62,9 +62,7 @@ pub async fn submit(
     let Some(mail) = read(&visit, &mut form) else {
         return page(&visit, &form);
     };
-    let is_same = |old: &MailAnswers| {
-        (&old.smtp, &old.from, &old.password) == (&mail.smtp, &mail.from, &mail.password)
-    };
+    let is_same = |old: &MailAnswers| (&old.smtp, &old.from, &old.password) == (&mail.smtp, &mail.from, &mail.password);
     let is_unchanged = answers.mail.as_ref().is_some_and(is_same);
     if is_unchanged && answers.has_confirmed_email {
         return redirect(Step::next(&answers).path());
@@ -126,11 +124,7 @@ fn read(visit: &Visit, form: &mut Form) -> Option<MailAnswers> {
         }
         _ => {}
     }
-    let mail = MailAnswers {
-        smtp,
-        from,
-        password,
-    };
+    let mail = MailAnswers { smtp, from, password };
     (!form.is_refused()).then_some(mail)
 }
 

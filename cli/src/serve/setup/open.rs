@@ -62,10 +62,7 @@ pub async fn show(State(setup): State<Arc<Setup>>, Extension(visit): Extension<V
     page(&setup, &visit, None).await
 }
 
-pub async fn submit(
-    State(setup): State<Arc<Setup>>,
-    Extension(visit): Extension<Visit>,
-) -> Response {
+pub async fn submit(State(setup): State<Arc<Setup>>, Extension(visit): Extension<Visit>) -> Response {
     match setup.opener.open().await {
         Ok(opened) => enter_shop(setup.opened.get_or_init(|| opened)),
         Err(reason) => page(&setup, &visit, Some(reason)).await,

@@ -36,10 +36,7 @@ fn proof_page(visit: &Visit, form: &Form) -> Response {
     html(form.status(), &ProofPage { visit, form })
 }
 
-pub async fn show(
-    State(setup): State<Arc<Setup>>,
-    Extension(visit): Extension<Visit>,
-) -> Result<Response, Stop> {
+pub async fn show(State(setup): State<Arc<Setup>>, Extension(visit): Extension<Visit>) -> Result<Response, Stop> {
     let page = SecretPage {
         visit: &visit,
         secret: &setup.draft.secret()?,

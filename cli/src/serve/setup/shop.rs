@@ -25,10 +25,7 @@ fn page(visit: &Visit, form: &Form) -> Response {
 }
 
 pub async fn show(Extension(visit): Extension<Visit>) -> Response {
-    let stored = [
-        ("shop_name", visit.shop_name()),
-        ("admin_email", visit.admin_email()),
-    ];
+    let stored = [("shop_name", visit.shop_name()), ("admin_email", visit.admin_email())];
     page(&visit, &Form::with(stored))
 }
 

@@ -37,9 +37,7 @@ static FILES: [(&str, &str, &str); 6] = [
 
 pub async fn serve(Path(name): Path<String>) -> Response {
     match FILES.iter().find(|(known, ..)| *known == name) {
-        Some(&(_, content_type, text)) => {
-            (page_headers(content_type, POLICY), text).into_response()
-        }
+        Some(&(_, content_type, text)) => (page_headers(content_type, POLICY), text).into_response(),
         None => StatusCode::NOT_FOUND.into_response(),
     }
 }

@@ -9,7 +9,8 @@ use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, header};
 
-const HEAD: &str = r#"<link rel="stylesheet" href="/try/assets/bar.css"><script type="module" src="/try/assets/bar.js"></script>"#;
+const HEAD: &str =
+    r#"<link rel="stylesheet" href="/try/assets/bar.css"><script type="module" src="/try/assets/bar.js"></script>"#;
 const BAR: &str = include_str!("../../../templates/trial/bar.html");
 /// The form of the bar's buttons comes last, so that it is not the first form that a page's script finds.
 const FORM: &str = r#"<form id="trial-form" method="post" hidden></form>"#;

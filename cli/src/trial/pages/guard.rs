@@ -48,11 +48,7 @@ pub async fn require_same_origin(request: Request, next: Next) -> Response {
 
 /// Adds the samples to the request's extensions. Until they are complete the node's clock is in the past, so browsers are sent to
 /// the welcome page, which shows the progress.
-pub async fn require_samples(
-    State(trial): State<Arc<Trial>>,
-    mut request: Request,
-    next: Next,
-) -> Response {
+pub async fn require_samples(State(trial): State<Arc<Trial>>, mut request: Request, next: Next) -> Response {
     let path = request.uri().path();
     if ALWAYS_SERVED.iter().any(|start| path.starts_with(start)) {
         return next.run(request).await;

@@ -39,11 +39,7 @@ pub fn router(trial: Arc<Trial>, node: Router) -> Router {
     let scanner = get(scanner::show).layer(Extension(scanner::Node(node.clone())));
     let with_samples = node
         .layer(from_fn(bar::add))
-        .merge(
-            forms
-                .route(scanner::PATH, scanner)
-                .with_state(trial.clone()),
-        )
+        .merge(forms.route(scanner::PATH, scanner).with_state(trial.clone()))
         .layer(from_fn_with_state(trial.clone(), guard::require_samples));
     Router::new()
         .route(guard::WELCOME, get(welcome::show))
@@ -75,10 +71,7 @@ async fn join_queue(
     Ok(visitor.begin(response))
 }
 
-async fn open_back_office(
-    State(trial): State<Arc<Trial>>,
-    headers: HeaderMap,
-) -> Result<Response, Failure> {
+async fn open_back_office(State(trial): State<Arc<Trial>>, headers: HeaderMap) -> Result<Response, Failure> {
     let organizer = sessions::organizer(&trial, &headers).await?;
     Ok(organizer.begin(redirect(ORGANIZER)))
 }

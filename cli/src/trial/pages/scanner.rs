@@ -44,9 +44,7 @@ pub async fn pair(
     State(trial): State<Arc<Trial>>,
     Extension(samples): Extension<Arc<Samples>>,
 ) -> Result<Response, Failure> {
-    let request = SetupRequest {
-        door: DOOR.to_owned(),
-    };
+    let request = SetupRequest { door: DOOR.to_owned() };
     let token = organizer_token(&trial.api).await?;
     let call = calls::gate_setup_create(&samples.door_event, &request).token(&token);
     let setup = trial.api.send(call).await?;

@@ -62,11 +62,7 @@ pub async fn organizer(trial: &Trial, headers: &HeaderMap) -> Result<SignIn, Err
 }
 
 /// The session of the browser's `cookie`. `None` if it has ended, or is that of an earlier trial.
-async fn renew(
-    trial: &Trial,
-    headers: &HeaderMap,
-    cookie: &str,
-) -> Result<Option<StartedSession>, Error> {
+async fn renew(trial: &Trial, headers: &HeaderMap, cookie: &str) -> Result<Option<StartedSession>, Error> {
     let Some(secret) = COOKIES.read(headers, cookie) else {
         return Ok(None);
     };

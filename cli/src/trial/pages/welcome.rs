@@ -107,9 +107,7 @@ async fn figures(trial: &Trial, samples: &Samples) -> Result<Figures, Error> {
             after,
             ..HomeQuery::default()
         };
-        trial
-            .api
-            .send(calls::home_show().query(&query).token(&token))
+        trial.api.send(calls::home_show().query(&query).token(&token))
     };
     let mut home = page(None).await?;
     // Each simulated crowd adds an event to the list.
@@ -136,10 +134,9 @@ fn event(trial: &Trial, samples: &Samples, row: &HomeRow) -> EventFigures {
     let (kind, path) = match row.kind {
         HomeRowKind::Tour => (format!("Tour, {count} nights"), format!("/e/{id}/tour")),
         HomeRowKind::Festival => (format!("Festival, {count} days"), format!("/e/{id}")),
-        HomeRowKind::Date | HomeRowKind::Dates => (
-            format!("Season, {count} dates"),
-            format!("/e/{}", samples.door_event),
-        ),
+        HomeRowKind::Date | HomeRowKind::Dates => {
+            (format!("Season, {count} dates"), format!("/e/{}", samples.door_event))
+        }
     };
     let sold: u64 = row.gauges.iter().map(|gauge| gauge.sold).sum();
     let capacity: u64 = row.gauges.iter().map(|gauge| gauge.capacity).sum();

@@ -10,9 +10,8 @@ use crate::trial::api::{Error, Patience};
 /// Waits until all payments are captured and all messages between shards are delivered. A step of the clock would make them overdue.
 pub async fn settle(context: &Context) -> Result<(), Error> {
     let patience = Patience::new("payments and messages between shards");
-    let is_busy = |ledger: &Ledger, _| {
-        ledger.payments_due_count() > 0 || ledger.outboxes().any(|(_, outbox)| !outbox.is_empty())
-    };
+    let is_busy =
+        |ledger: &Ledger, _| ledger.payments_due_count() > 0 || ledger.outboxes().any(|(_, outbox)| !outbox.is_empty());
     loop {
         let mut is_settled = true;
         for shard in context.router()?.shards() {
@@ -32,8 +31,7 @@ pub async fn mark_mails_sent(context: &Context) -> Result<(), Error> {
         let due = mails.due(usize::MAX, &|_| true).ids;
         let sent = due.into_iter().map(|id| (id, true));
         let recorded = mails.record(sent.collect()).await;
-        recorded
-            .map_err(|error| Error::Unexpected(format!("emails were not recorded: {error}")))?;
+        recorded.map_err(|error| Error::Unexpected(format!("emails were not recorded: {error}")))?;
     }
     Ok(())
 }

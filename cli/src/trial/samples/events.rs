@@ -62,11 +62,7 @@ pub async fn publish(api: &Api, calendar: &Calendar) -> Result<(Samples, String)
 }
 
 /// Publishes a concert whose waiting room is open, and draws in `opens_in_ms`. Returns its id.
-pub async fn open_waiting_room(
-    api: &Api,
-    opens_in_ms: i64,
-    admit_per_minute: u32,
-) -> Result<String, Error> {
+pub async fn open_waiting_room(api: &Api, opens_in_ms: i64, admit_per_minute: u32) -> Result<String, Error> {
     let concert = json!({
         "name": "Juno Park: One Night Only", "venue": "Harbour Hall", "currency": "EUR",
         "opens_at": rfc3339(now_ms() + opens_in_ms), "queue": {"admit_per_minute": admit_per_minute},
@@ -91,12 +87,7 @@ pub async fn publish_on_sale(api: &Api) -> Result<String, Error> {
 }
 
 /// Publishes events with one poster. The later ones name the first one in the members `links`.
-async fn publish_sample(
-    api: &Api,
-    poster: &'static [u8],
-    events: Vec<Value>,
-    links: &[&str],
-) -> Result<Sample, Error> {
+async fn publish_sample(api: &Api, poster: &'static [u8], events: Vec<Value>, links: &[&str]) -> Result<Sample, Error> {
     let upload = calls::picture_create(Bytes::from_static(poster));
     let upload = upload.token(&organizer_token(api).await?);
     let mut sample = Sample {
@@ -157,17 +148,12 @@ fn festival(calendar: &Calendar) -> Value {
         {"name": "Last chance", "price": 14_900},
     ]});
     let day_tickets = DAYS.into_iter().zip([5_900, 6_900, 4_900]);
-    let day_tickets = day_tickets
-        .map(|(day, price)| json!({"name": day, "days": [day], "tiers": [{"price": price}]}));
+    let day_tickets = day_tickets.map(|(day, price)| json!({"name": day, "days": [day], "tiers": [{"price": price}]}));
     let extras = [
         json!({"name": "Camping", "kind": "extra", "capacity": 200, "needs_ticket": true, "tiers": [{"price": 3_500}]}),
         json!({"name": "Parking", "kind": "extra", "capacity": 80, "tiers": [{"price": 1_500}]}),
     ];
-    let areas: Value = [pass]
-        .into_iter()
-        .chain(day_tickets)
-        .chain(extras)
-        .collect();
+    let areas: Value = [pass].into_iter().chain(day_tickets).chain(extras).collect();
     json!({
         "name": "Moorlight Festival", "venue": "Aldmoor Heath", "currency": "EUR", "opens_at": time(calendar.start_ms),
         "max_per_order": 8, "max_per_buyer": 8, "queue": null, "days": days.collect::<Value>(), "areas": areas,

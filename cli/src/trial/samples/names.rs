@@ -6,8 +6,8 @@ pub const VISITOR_NAME: &str = "Alex Visitor";
 
 // The lengths have no common divisor, so that 21 × 25 numbers get different names.
 const FIRST: [&str; 21] = [
-    "Ada", "Bruno", "Clara", "Dario", "Elin", "Farid", "Greta", "Hugo", "Ines", "Jonas", "Kaya",
-    "Leo", "Mina", "Noor", "Oskar", "Pia", "Ravi", "Selma", "Tomas", "Vera", "Yuki",
+    "Ada", "Bruno", "Clara", "Dario", "Elin", "Farid", "Greta", "Hugo", "Ines", "Jonas", "Kaya", "Leo", "Mina", "Noor",
+    "Oskar", "Pia", "Ravi", "Selma", "Tomas", "Vera", "Yuki",
 ];
 const LAST: [&str; 25] = [
     "Alderbrook",

@@ -53,13 +53,9 @@ impl Calendar {
     fn waves(&self, rng: &mut Rng) -> Vec<u64> {
         let (first_day, last_ms) = (self.start_ms / DAY_MS + 1, self.start_ms + PERIOD_MS);
         let days = first_day..=last_ms / DAY_MS;
-        let times =
-            days.flat_map(|day| WAVES_OF_DAY.map(|minute| day * DAY_MS + minute * MINUTE_MS));
+        let times = days.flat_map(|day| WAVES_OF_DAY.map(|minute| day * DAY_MS + minute * MINUTE_MS));
         let times = times.map(|at_ms| at_ms + (1 + rng.below(50)) * MINUTE_MS);
-        times
-            .filter(|at_ms| *at_ms < last_ms)
-            .chain([last_ms])
-            .collect()
+        times.filter(|at_ms| *at_ms < last_ms).chain([last_ms]).collect()
     }
 }
 
@@ -106,12 +102,7 @@ struct Planner {
 
 impl Plan {
     /// `halls` has the seats of each date of the season.
-    pub fn new(
-        calendar: &Calendar,
-        samples: &Samples,
-        presale: &str,
-        mut halls: Vec<FreeSeats>,
-    ) -> Self {
+    pub fn new(calendar: &Calendar, samples: &Samples, presale: &str, mut halls: Vec<FreeSeats>) -> Self {
         let mut rng = Rng::from_seed(1);
         let mut planner = Planner {
             times: calendar.waves(&mut rng),
@@ -139,19 +130,14 @@ impl Plan {
 impl Planner {
     fn season(&mut self, calendar: &Calendar, dates: &[String], halls: &mut [FreeSeats]) {
         // A rush at the opening, and more demand again as the dates approach.
-        let demand = |at_ms: u64| {
-            10 + rush(at_ms, calendar.start_ms + DAY_MS, 40)
-                + (at_ms - calendar.start_ms) / DAY_MS / 2
-        };
+        let demand =
+            |at_ms: u64| 10 + rush(at_ms, calendar.start_ms + DAY_MS, 40) + (at_ms - calendar.start_ms) / DAY_MS / 2;
         // Groups choose first, because they need many adjacent seats.
         for number in 0..GROUP_ORDERS + PARTY_ORDERS {
             let date = DATES[number as usize % DATES.len()];
             let (count, channel) = match number {
                 ..GROUP_ORDERS => (12 + self.rng.index(5), Channel::BoxOffice("card")),
-                _ => (
-                    self.pick(&[2, 2, 3, 4, 4, 5, 6, 6, 6]),
-                    self.party_channel(number),
-                ),
+                _ => (self.pick(&[2, 2, 3, 4, 4, 5, 6, 6, 6]), self.party_channel(number)),
             };
             let seats = Places::Seats(halls[date].take(count, &mut self.rng));
             let at_ms = self.time(demand);
@@ -182,16 +168,8 @@ impl Planner {
         for number in 0..TOUR_ORDERS as usize {
             let at_ms = self.time(demand);
             let phase = (at_ms < calendar.general_sale_ms).then(|| presale.to_owned());
-            let (places, channel) = (
-                Places::Standing(self.pick(&[2, 2, 3, 4, 4])),
-                self.shop(phase),
-            );
-            self.add(
-                at_ms,
-                &nights[NIGHTS[number % NIGHTS.len()]],
-                places,
-                channel,
-            );
+            let (places, channel) = (Places::Standing(self.pick(&[2, 2, 3, 4, 4])), self.shop(phase));
+            self.add(at_ms, &nights[NIGHTS[number % NIGHTS.len()]], places, channel);
         }
     }
 
@@ -203,9 +181,7 @@ impl Planner {
             None => 10,
         };
         for _ in 0..FESTIVAL_ORDERS {
-            let area = self.pick(&[
-                PASS, PASS, PASS, PASS, PASS, PASS, DAYS[0], DAYS[1], DAYS[1], DAYS[2],
-            ]);
+            let area = self.pick(&[PASS, PASS, PASS, PASS, PASS, PASS, DAYS[0], DAYS[1], DAYS[1], DAYS[2]]);
             let count = self.pick(&[2, 2, 3, 4, 4]);
             let mut areas = vec![(area, count)];
             areas.extend((area == PASS && self.rng.percent(60)).then_some(("Camping", count)));
@@ -230,8 +206,7 @@ impl Planner {
             customer: customer(self.customers),
             event: event.to_owned(),
             places,
-            is_refunded: self.customers.is_multiple_of(61)
-                && matches!(channel, Channel::Shop { .. }),
+            is_refunded: self.customers.is_multiple_of(61) && matches!(channel, Channel::Shop { .. }),
             channel,
         };
         self.waves.entry(at_ms).or_default().push(sale);

@@ -99,11 +99,7 @@ async fn buy(api: &Api, token: &str, order: &ReserveRequest) -> Result<String, E
     Ok(order)
 }
 
-async fn sell_at_box_office(
-    api: &Api,
-    order: &OfficeRequest,
-    method: &str,
-) -> Result<String, Error> {
+async fn sell_at_box_office(api: &Api, order: &OfficeRequest, method: &str) -> Result<String, Error> {
     let token = organizer_token(api).await?;
     let order = api.send(calls::office_reserve(order).token(&token));
     let order = order.await?.order_id;
@@ -112,11 +108,7 @@ async fn sell_at_box_office(
         price: None,
         received: None,
     };
-    let pay = || {
-        calls::office_pay(&order, &payment)
-            .token(&token)
-            .key(&order)
-    };
+    let pay = || calls::office_pay(&order, &payment).token(&token).key(&order);
     let patience = Patience::new("a payment at the box office");
     while api.send(pay()).await?.status != "paid" {
         patience.pause().await?;
@@ -140,11 +132,7 @@ async fn wait_for_turn(api: &Api, token: &str, phase: &str) -> Result<String, Er
     Ok(queue_token)
 }
 
-async fn current_tiers(
-    api: &Api,
-    event: &str,
-    areas: &[(&str, u8)],
-) -> Result<Vec<StandingWant>, Error> {
+async fn current_tiers(api: &Api, event: &str, areas: &[(&str, u8)]) -> Result<Vec<StandingWant>, Error> {
     let event = api.send(calls::event_show(event)).await?;
     let tiers = areas.iter().map(|(name, count)| {
         let area = event.areas.iter().find(|area| area.name == *name);

@@ -25,10 +25,7 @@ impl FreeSeats {
             let states = section.states.bytes().enumerate();
             seats.extend(states.filter(|(_, state)| *state == b'A').map(|(cell, _)| {
                 let position = (rows_before + cell / width) * ROW_DISTANCE + cell % width;
-                (
-                    position,
-                    seat_id(&section.name, width as u16, SeatNo(cell as u16)),
-                )
+                (position, seat_id(&section.name, width as u16, SeatNo(cell as u16)))
             }));
             rows_before += section.states.len() / width;
         }

@@ -20,8 +20,7 @@ async fn a_cluster_that_has_backups_is_not_formed_again() {
     guard_bootstrap(&mut config).await;
     assert!(config.bootstrap, "the store does not exist yet");
     for (cluster, forms) in [(uuid::Uuid::max(), true), (config.cluster_id, false)] {
-        std::fs::create_dir_all(store.join(format!("{cluster}_20260101T000000Z-n1_full")))
-            .expect("created");
+        std::fs::create_dir_all(store.join(format!("{cluster}_20260101T000000Z-n1_full"))).expect("created");
         guard_bootstrap(&mut config).await;
         assert_eq!(config.bootstrap, forms);
     }

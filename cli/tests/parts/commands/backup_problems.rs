@@ -3,9 +3,7 @@
 use std::path::Path;
 
 use base::alarms::AlarmKind::{self, BackupDamaged, DiskLow};
-use cli::parts::{
-    BackupHistory as History, BackupRecord as Record, compare_mount, place_risk, without_bucket,
-};
+use cli::parts::{BackupHistory as History, BackupRecord as Record, compare_mount, place_risk, without_bucket};
 use ops::backup::data_dir::MOUNT_FILE;
 use ops::backup::scheduled::Report;
 
@@ -116,13 +114,7 @@ fn a_disk_is_missed_until_it_is_mounted_again_or_the_place_changes() {
 #[test]
 fn an_endpoint_loses_only_a_path_that_is_the_bucket() {
     let origin = "https://r2.example";
-    assert_eq!(
-        without_bucket("https://r2.example/shop", "shop/backups"),
-        origin
-    );
+    assert_eq!(without_bucket("https://r2.example/shop", "shop/backups"), origin);
     assert_eq!(without_bucket(origin, "r2.example"), origin);
-    assert_eq!(
-        without_bucket("https://r2.example/s3", "shop"),
-        "https://r2.example/s3"
-    );
+    assert_eq!(without_bucket("https://r2.example/s3", "shop"), "https://r2.example/s3");
 }

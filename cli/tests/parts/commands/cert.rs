@@ -16,11 +16,7 @@ fn cert(dir: &Path, words: &str) -> Result<(), String> {
     let words = words.replace("CLUSTER", &format!("--cluster-id {CLUSTER}"));
     let mut command = Command::new(USHER);
     command.arg("cert").args(words.split_whitespace());
-    let output = command
-        .arg("--dir")
-        .arg(dir)
-        .output()
-        .expect("usher starts");
+    let output = command.arg("--dir").arg(dir).output().expect("usher starts");
     let error = String::from_utf8_lossy(&output.stderr).into_owned();
     match output.status.code() {
         Some(0) => Ok(()),
@@ -42,20 +38,14 @@ fn a_certificate_is_accepted_only_for_its_own_names() {
     let root = tempfile::tempdir().unwrap();
     let dir = root.path();
     cert(dir, "create-ca").unwrap();
-    cert(
-        dir,
-        "create-node CLUSTER --node 2 --host 127.0.0.1 --host n2.example",
-    )
-    .unwrap();
+    cert(dir, "create-node CLUSTER --node 2 --host 127.0.0.1 --host n2.example").unwrap();
     cert(dir, "create-client CLUSTER --role operator --name anna").unwrap();
 
     let load = |name: &str| Tls::load(files(dir, "node-2"), name, &["h2"]).map(drop);
     load(&node_name(CLUSTER.as_u128(), 2)).unwrap();
     load("127.0.0.1").unwrap();
     load("n2.example").unwrap();
-    let expiries = Tls::load(files(dir, "node-2"), "127.0.0.1", &["h2"])
-        .unwrap()
-        .expiry();
+    let expiries = Tls::load(files(dir, "node-2"), "127.0.0.1", &["h2"]).unwrap().expiry();
     let expiries: Vec<_> = expiries
         .iter()
         .map(|expiry| (expiry.path.clone(), expiry.at_s))
@@ -78,21 +68,13 @@ fn a_certificate_is_accepted_only_for_its_own_names() {
     );
     let other = load(&node_name(CLUSTER.as_u128(), 3)).unwrap_err();
     assert!(other.to_string().contains("node-3."), "{other}");
-    Tls::load_client(files(dir, "anna"), &["http/1.1"])
-        .map(drop)
-        .unwrap();
+    Tls::load_client(files(dir, "anna"), &["http/1.1"]).map(drop).unwrap();
     let as_node = Tls::load(files(dir, "anna"), "127.0.0.1", &["h2"]).map(drop);
-    assert!(
-        as_node.is_err(),
-        "a client certificate is not accepted for a node"
-    );
+    assert!(as_node.is_err(), "a client certificate is not accepted for a node");
 
     use std::os::unix::fs::PermissionsExt;
     for key in ["ca.key", "node-2.key", "anna.key"] {
-        let mode = std::fs::metadata(dir.join(key))
-            .unwrap()
-            .permissions()
-            .mode();
+        let mode = std::fs::metadata(dir.join(key)).unwrap().permissions().mode();
         assert_eq!(mode & 0o777, 0o600, "{key}");
     }
 }
@@ -112,20 +94,11 @@ fn existing_files_are_not_replaced_and_invalid_arguments_create_none() {
     assert_eq!(std::fs::read(dir.join("ca.key")).unwrap(), before);
     refused("create-node CLUSTER --node 0 --host 127.0.0.1", "--node");
     refused("create-node CLUSTER --node 1", "--host");
-    refused(
-        "create-node CLUSTER --node 1 --host http://n1",
-        "--host http://n1",
-    );
-    refused(
-        "create-node CLUSTER --node 1 --host 127.0.0.1 --days 0",
-        "--days",
-    );
+    refused("create-node CLUSTER --node 1 --host http://n1", "--host http://n1");
+    refused("create-node CLUSTER --node 1 --host 127.0.0.1 --days 0", "--days");
     refused("create-client CLUSTER --role king --name anna", "king");
     refused("create-client CLUSTER --role reader --name ca", "--name");
-    refused(
-        "create-client CLUSTER --role reader --name ../anna",
-        "--name",
-    );
+    refused("create-client CLUSTER --role reader --name ../anna", "--name");
     let files: Vec<_> = std::fs::read_dir(dir).unwrap().collect();
     assert_eq!(files.len(), 2, "only those of the authority: {files:?}");
 }

@@ -45,27 +45,17 @@ fn a_node_with_two_addresses_has_two_directories() {
 fn an_archive_can_be_read_by_tar() {
     let dir = tempfile::tempdir().expect("a directory");
     let mut nodes = [node("a:1", Some(1), &[], &[1])];
-    nodes[0].files = vec![
-        ("log.txt".into(), vec![b'x'; 512]),
-        ("metrics.txt".into(), Vec::new()),
-    ];
+    nodes[0].files = vec![("log.txt".into(), vec![b'x'; 512]), ("metrics.txt".into(), Vec::new())];
     let file = std::fs::File::create(dir.path().join("bundle.tar.gz")).expect("a file");
     write_archive(file, &nodes, 1_700_000_000).expect("it is written");
 
     let mut tar = Command::new("tar");
-    let status = tar
-        .args(["-xzf", "bundle.tar.gz"])
-        .current_dir(&dir)
-        .status();
+    let status = tar.args(["-xzf", "bundle.tar.gz"]).current_dir(&dir).status();
     assert!(status.expect("tar is installed").success());
     let read = |name| std::fs::read_to_string(dir.path().join("usher-debug").join(name));
     let files = ["README.txt", "node-1/log.txt", "node-1/metrics.txt"];
     assert_eq!(
         files.map(|name| read(name).expect("it was in the archive")),
-        [
-            readme(&nodes, 1_700_000_000),
-            "x".repeat(512),
-            String::new()
-        ]
+        [readme(&nodes, 1_700_000_000), "x".repeat(512), String::new()]
     );
 }

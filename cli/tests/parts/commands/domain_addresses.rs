@@ -13,10 +13,7 @@ async fn answer_all(listener: TcpListener, answer: &'static str) {
         while stream.read_line(&mut line).await.expect("a request") > 2 {
             line.clear();
         }
-        stream
-            .write_all(answer.as_bytes())
-            .await
-            .expect("it is sent");
+        stream.write_all(answer.as_bytes()).await.expect("it is sent");
     }
 }
 
@@ -26,13 +23,8 @@ async fn answer_all(listener: TcpListener, answer: &'static str) {
 async fn an_address_that_leads_elsewhere_fails_beside_the_right_one() {
     let shop = TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let port = shop.local_addr().expect("an address").port();
-    let parked = TcpListener::bind(("127.0.0.2", port))
-        .await
-        .expect("a port");
-    tokio::spawn(answer_all(
-        shop,
-        "HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\nkeys",
-    ));
+    let parked = TcpListener::bind(("127.0.0.2", port)).await.expect("a port");
+    tokio::spawn(answer_all(shop, "HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\nkeys"));
     tokio::spawn(answer_all(
         parked,
         "HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\n\r\n",

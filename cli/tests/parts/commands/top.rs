@@ -24,9 +24,7 @@ fn sample(metrics: &[Option<&str>]) -> Sample {
     let nodes = metrics.iter();
     Sample {
         at: Instant::now(),
-        nodes: nodes
-            .map(|text| (String::new(), text.as_ref().map(node)))
-            .collect(),
+        nodes: nodes.map(|text| (String::new(), text.as_ref().map(node))).collect(),
     }
 }
 
@@ -41,10 +39,7 @@ fn metrics_are_compared_only_of_nodes_that_answered_twice() {
 
 #[test]
 fn a_shards_metric_is_not_added_up_over_its_replicas() {
-    let now = sample(&[
-        Some("w{shard=\"1\"} 4\n"),
-        Some("w{shard=\"1\"} 5\nw{shard=\"2\"} 1\n"),
-    ]);
+    let now = sample(&[Some("w{shard=\"1\"} 4\n"), Some("w{shard=\"1\"} 5\nw{shard=\"2\"} 1\n")]);
     let shards = now.by_shard("w", &[]);
     assert_eq!(shards, BTreeMap::from([(1, 5.0), (2, 1.0)]));
 }

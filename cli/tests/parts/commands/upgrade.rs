@@ -18,10 +18,7 @@ fn the_table_shows_what_prevents_the_upgrade_or_how_to_finish_it() {
     };
     let text = table(&survey);
     assert!(text.contains("\n   2  no answer    0\n"), "{text}");
-    assert!(
-        text.ends_with("version 1\nnode 2 does not answer"),
-        "{text}"
-    );
+    assert!(text.ends_with("version 1\nnode 2 does not answer"), "{text}");
     (survey.common, survey.missing) = (2, Vec::new());
     assert!(table(&survey).contains("upgrade --finish"));
     survey.version = 2;

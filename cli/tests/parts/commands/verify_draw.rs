@@ -16,10 +16,7 @@ fn the_address_of_a_draw_names_its_event() {
             format!("https://shop.example/api/v1/events/{id}/queue/draw?x=1"),
             Some(EventId(7)),
         ),
-        (
-            format!("https://shop.example/api/v1/events/{id}/queue"),
-            None,
-        ),
+        (format!("https://shop.example/api/v1/events/{id}/queue"), None),
         ("https://shop.example/queue/draw".to_owned(), None),
     ] {
         assert_eq!(event_in(&url), event, "{url}");

@@ -75,11 +75,7 @@ struct Measured {
 
 impl fmt::Display for Measured {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(
-            f,
-            "{} sign-ins, {:.0} a second",
-            self.people, self.per_second
-        )?;
+        writeln!(f, "{} sign-ins, {:.0} a second", self.people, self.per_second)?;
         writeln!(f, "log: {:.0} B each", self.log_bytes_each)?;
         let (each, peak) = (self.memory_bytes_each, self.memory_peak_mib);
         writeln!(f, "memory: {each:.0} B each, at most {peak} MiB in total")?;
@@ -147,9 +143,7 @@ async fn measure(
     admin: SocketAddr,
     context: &Context,
     mailbox: Arc<Mailbox>,
-    &Options {
-        people, clients, ..
-    }: &Options,
+    &Options { people, clients, .. }: &Options,
 ) -> Result<Measured, Error> {
     let wait = Wait::new(START_TIMEOUT, PROBE_INTERVAL);
     // A single node can be ready before it listens.
@@ -200,10 +194,7 @@ async fn measure(
 async fn probe(context: &Context, longest: &mut Duration) -> Error {
     loop {
         let (began, numbers) = (Instant::now(), Vec::new());
-        if let Err(problem) = context
-            .propose_people(PeopleCommand::FinishMails { numbers })
-            .await
-        {
+        if let Err(problem) = context.propose_people(PeopleCommand::FinishMails { numbers }).await {
             return refused(problem);
         }
         *longest = began.elapsed().max(*longest);
@@ -212,11 +203,7 @@ async fn probe(context: &Context, longest: &mut Duration) -> Error {
 }
 
 /// Each person enters the code when the next has got theirs, so that its email is recorded first, as with real people.
-async fn sign_in(
-    context: &Context,
-    mailbox: &Mailbox,
-    numbers: impl Iterator<Item = u32>,
-) -> Result<(), Error> {
+async fn sign_in(context: &Context, mailbox: &Mailbox, numbers: impl Iterator<Item = u32>) -> Result<(), Error> {
     let challenges = Challenges::new(ChallengeMode::Off, true, &context.config.challenge_key);
     let mut previous = None;
     for number in numbers.map(Some).chain([None]) {
@@ -225,9 +212,7 @@ async fn sign_in(
             None => None,
         };
         if let Some(request) = std::mem::replace(&mut previous, next) {
-            sessions::start(context, None, None, request)
-                .await
-                .map_err(refused)?;
+            sessions::start(context, None, None, request).await.map_err(refused)?;
         }
     }
     Ok(())

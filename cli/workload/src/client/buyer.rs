@@ -103,11 +103,7 @@ impl Buyer {
     ///
     /// # Errors
     /// No node has issued a token.
-    pub async fn sign_in(
-        nodes: &[SocketAddr],
-        name: &str,
-        event: &str,
-    ) -> Result<Self, open_event::Error> {
+    pub async fn sign_in(nodes: &[SocketAddr], name: &str, event: &str) -> Result<Self, open_event::Error> {
         let client = ClusterClient::new(nodes, 1);
         let token = open_event::token(&client, name, "buyer").await?;
         Ok(Self::new(nodes[0], bearer(&token), event))
@@ -119,19 +115,14 @@ impl Buyer {
             return Answer::new(self.connection.call(request, REQUEST_TIMEOUT).await);
         }
         let mut headers = request.headers.to_owned();
-        if request.method == "POST"
-            && headers.contains("Authorization:")
-            && !headers.contains("Idempotency-Key:")
-        {
+        if request.method == "POST" && headers.contains("Authorization:") && !headers.contains("Idempotency-Key:") {
             headers.push_str(&format!("Idempotency-Key: {}\r\n", random_hex(8)));
         }
         let request = Request {
             headers: &headers,
             ..*request
         };
-        Repeat::Unknown
-            .call(&mut self.connection, &request, Answer::new)
-            .await
+        Repeat::Unknown.call(&mut self.connection, &request, Answer::new).await
     }
 
     pub async fn call<T, Q>(&mut self, call: &Call<T, Q>) -> Answer {
@@ -172,9 +163,7 @@ impl Buyer {
         loop {
             let answer = self.call(&call).await;
             let is_early = matches!(answer.status, 0 | 429 | 503 | 504)
-                || answer
-                    .payment()
-                    .is_some_and(|payment| payment.status == "processing")
+                || answer.payment().is_some_and(|payment| payment.status == "processing")
                 || answer.is_refused_with(Code::ORDER_NOT_HELD_YET);
             if !is_early || start.elapsed() > PAYMENT_TIMEOUT {
                 return answer;

@@ -19,9 +19,6 @@ pub fn solve(refusal: &[u8]) -> Option<String> {
 /// The value of the header or form field `altcha`; `None` if the challenge is malformed.
 pub fn solution(challenge: Challenge) -> Option<String> {
     let solution = solve_challenge(SolveChallengeOptions::new(&challenge)).ok()??;
-    let payload = Payload {
-        challenge,
-        solution,
-    };
+    let payload = Payload { challenge, solution };
     Some(STANDARD.encode(serde_json::to_vec(&payload).ok()?))
 }

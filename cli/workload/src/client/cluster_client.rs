@@ -105,11 +105,7 @@ impl ClusterClient {
             let pool = self.read(|nodes| nodes[node].pool.clone());
             match pool.call(request, timeouts.attempt).await {
                 Ok(answer) if answer.status < 500 && answer.status != 429 => {
-                    let latency = if attempt == 0 {
-                        answer.took
-                    } else {
-                        start.elapsed()
-                    };
+                    let latency = if attempt == 0 { answer.took } else { start.elapsed() };
                     return Ok(TimedAnswer { answer, latency });
                 }
                 Ok(answer) => {
@@ -146,9 +142,7 @@ impl ClusterClient {
             let remains = |node: &usize| !nodes[*node].removed;
             let answers = |node: &usize| nodes[*node].avoid_until.is_none_or(|until| until <= now);
             let first = in_turn().filter(remains).find(answers);
-            first
-                .or_else(|| in_turn().find(remains))
-                .unwrap_or(start % count)
+            first.or_else(|| in_turn().find(remains)).unwrap_or(start % count)
         })
     }
 

@@ -50,28 +50,15 @@ pub struct OpenedEvent {
 }
 
 /// [`requests::event`] as a JSON document, for [`create`].
-pub fn event_on_sale(
-    name: &str,
-    venue: &str,
-    hold_seconds: u32,
-    limits: TicketLimits,
-    sections: Value,
-) -> Value {
-    let mut event = json!(requests::event(
-        name,
-        venue,
-        hold_seconds,
-        limits,
-        Vec::new()
-    ));
+pub fn event_on_sale(name: &str, venue: &str, hold_seconds: u32, limits: TicketLimits, sections: Value) -> Value {
+    let mut event = json!(requests::event(name, venue, hold_seconds, limits, Vec::new()));
     event["sections"] = sections;
     event
 }
 
 /// Formats milliseconds since the Unix epoch as the API expects them.
 pub fn rfc3339(at_ms: i64) -> String {
-    let at = jiff::Timestamp::from_millisecond(at_ms)
-        .expect("the current time plus some days is in range");
+    let at = jiff::Timestamp::from_millisecond(at_ms).expect("the current time plus some days is in range");
     format!("{at:.3}")
 }
 
@@ -81,11 +68,7 @@ pub async fn submit(addresses: &[SocketAddr], event: &CreateRequest) -> Result<O
 }
 
 /// Creates an event in the house of the organizer with this subject.
-pub async fn submit_as(
-    addresses: &[SocketAddr],
-    organizer: &str,
-    event: &CreateRequest,
-) -> Result<OpenedEvent, Error> {
+pub async fn submit_as(addresses: &[SocketAddr], organizer: &str, event: &CreateRequest) -> Result<OpenedEvent, Error> {
     submit_with_key(addresses, organizer, event, &random_hex(8)).await
 }
 
@@ -95,11 +78,7 @@ pub async fn create(addresses: &[SocketAddr], event: &Value) -> Result<OpenedEve
 }
 
 /// The same with this `Idempotency-Key`, from which the event's id follows.
-pub async fn create_with_key(
-    addresses: &[SocketAddr],
-    event: &Value,
-    key: &str,
-) -> Result<OpenedEvent, Error> {
+pub async fn create_with_key(addresses: &[SocketAddr], event: &Value, key: &str) -> Result<OpenedEvent, Error> {
     let event = CreateRequest::deserialize(event)?;
     submit_with_key(addresses, ORGANIZER, &event, key).await
 }
@@ -113,14 +92,7 @@ async fn submit_with_key(
     let client = ClusterClient::new(addresses, 1);
     let organizer = bearer(&token(&client, organizer, "organizer").await?);
     let headers = format!("{organizer}Idempotency-Key: {key}\r\n");
-    let created = send(
-        &client,
-        &calls::event_create(event),
-        &headers,
-        201,
-        "an event",
-    )
-    .await?;
+    let created = send(&client, &calls::event_create(event), &headers, 201, "an event").await?;
     // The verification of tickets shares no code with the server, so it parses the keys itself.
     let keys = calls::ticket_keys().unparsed();
     let wanted = "the ticket keys";
@@ -142,11 +114,7 @@ pub async fn store_chart(addresses: &[SocketAddr], plan: &str) -> Result<String,
 }
 
 /// Makes a setup code for a door, and returns the address that turns a phone into its scanner.
-pub async fn setup_door(
-    addresses: &[SocketAddr],
-    event: &OpenedEvent,
-    door: &str,
-) -> Result<String, Error> {
+pub async fn setup_door(addresses: &[SocketAddr], event: &OpenedEvent, door: &str) -> Result<String, Error> {
     let client = ClusterClient::new(addresses, 1);
     let door = door.to_owned();
     let call = calls::gate_setup_create(&event.id, &SetupRequest { door });
@@ -171,9 +139,7 @@ pub(crate) async fn send<T, Q>(
     expected: u16,
     wanted: &'static str,
 ) -> Result<T, Error> {
-    let answered = client
-        .call(0, &api_adapter::request(call, headers), TIMEOUTS)
-        .await;
+    let answered = client.call(0, &api_adapter::request(call, headers), TIMEOUTS).await;
     let Answer { status, body, .. } = answered.map_err(|_| Error::Unanswered { wanted })?.answer;
     match api_adapter::answer(call, status, &body) {
         Ok(answer) if status == expected => Ok(answer),

@@ -38,11 +38,7 @@ impl Repeat {
                 Ok(..500) | Err(Error::TooLarge { .. }) => true,
                 Ok(_) | Err(_) => {
                     if !std::mem::replace(&mut is_unknown, true) {
-                        tracing::warn!(
-                            request.path,
-                            ?status,
-                            "repeating a request whose outcome is unknown"
-                        );
+                        tracing::warn!(request.path, ?status, "repeating a request whose outcome is unknown");
                     }
                     false
                 }

@@ -56,12 +56,10 @@ pub fn event_on_fewest_shards(
     limits: TicketLimits,
     sections: Vec<SectionRequest>,
 ) -> CreateRequest {
-    let capacities = sections
-        .iter()
-        .map(|it| match it.rows.zip(it.seats_per_row) {
-            Some((rows, seats)) => u64::from(rows) * u64::from(seats),
-            None => it.capacity.map_or(0, u64::from),
-        });
+    let capacities = sections.iter().map(|it| match it.rows.zip(it.seats_per_row) {
+        Some((rows, seats)) => u64::from(rows) * u64::from(seats),
+        None => it.capacity.map_or(0, u64::from),
+    });
     CreateRequest {
         spread: Some(default_shard_count(capacities.sum(), 1)),
         ..event(name, venue, hold_seconds, limits, sections)

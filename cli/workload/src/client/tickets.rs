@@ -74,10 +74,8 @@ impl TicketKeys {
         let (payload, signature) = ticket.token.split_once('.').ok_or(Invalid::Malformed)?;
         let decode = |text: &str| URL_SAFE_NO_PAD.decode(text).map_err(|_| Invalid::Malformed);
         let signed = payload.as_bytes();
-        let payload: Payload =
-            serde_json::from_slice(&decode(payload)?).map_err(|_| Invalid::Malformed)?;
-        let signature =
-            Signature::from_slice(&decode(signature)?).map_err(|_| Invalid::Malformed)?;
+        let payload: Payload = serde_json::from_slice(&decode(payload)?).map_err(|_| Invalid::Malformed)?;
+        let signature = Signature::from_slice(&decode(signature)?).map_err(|_| Invalid::Malformed)?;
         let key = self.keys.get(&payload.key_id);
         let key = key.ok_or_else(|| Invalid::UnknownKey {
             key_id: payload.key_id.clone(),
@@ -90,11 +88,7 @@ impl TicketKeys {
             && same(&payload.order_id, order)
             && same(&payload.event_id, event)
             && same(&ticket.order_id, order);
-        if matches {
-            Ok(())
-        } else {
-            Err(Invalid::Mismatch)
-        }
+        if matches { Ok(()) } else { Err(Invalid::Mismatch) }
     }
 }
 

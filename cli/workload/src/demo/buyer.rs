@@ -150,10 +150,8 @@ impl Session<'_> {
         // A few buyers join twice, which must not give them a second position.
         if self.rng.percent(2) {
             let again = self.request_join().await;
-            if let (Some(again), Some(before)) = (
-                again.and_then(|joined| joined.queue_position),
-                self.queue_position,
-            ) && again != before
+            if let (Some(again), Some(before)) = (again.and_then(|joined| joined.queue_position), self.queue_position)
+                && again != before
             {
                 let subject = &self.subject;
                 let what = format!("{subject} joined twice: queue positions {before} and {again}");
@@ -184,9 +182,7 @@ impl Session<'_> {
                 (None, _) => false,
                 (Some(room), None) => !["lobby", "drawing"].contains(&&*room.state),
                 (Some(room), Some(position)) => {
-                    room.admitted >= position
-                        || pages.counts.available == 0
-                        || has_lost(room, position)
+                    room.admitted >= position || pages.counts.available == 0 || has_lost(room, position)
                 }
             };
             self.sale.wait_until(reached).await;
@@ -213,9 +209,7 @@ impl Session<'_> {
                 // The public pages came from a node that is ahead of the one that answered this request.
                 QueueState::Waiting => pause(&mut self.rng, 50, 250).await,
                 _ => {
-                    self.sale
-                        .record()
-                        .add_refusal("status", 200, &status.status);
+                    self.sale.record().add_refusal("status", 200, &status.status);
                     pause(&mut self.rng, 300, 900).await;
                     return None;
                 }
@@ -290,11 +284,7 @@ impl Session<'_> {
         None
     }
 
-    async fn request_seats(
-        &self,
-        seats: &SeatRequest,
-        attempt: usize,
-    ) -> Result<TimedAnswer, NoAnswer> {
+    async fn request_seats(&self, seats: &SeatRequest, attempt: usize) -> Result<TimedAnswer, NoAnswer> {
         let call = calls::reserve(&seats.body(&self.sale.nights[self.night], &self.queue_token));
         let headers = format!(
             "{}Idempotency-Key: {}-{}-{}-{attempt}\r\n",
@@ -319,9 +309,7 @@ impl Session<'_> {
         for seat in reservation.seats {
             match seat {
                 SeatView::Numbered(seat) => places.numbered.push(seat.seat_id),
-                SeatView::Standing(standing) => places
-                    .standing
-                    .push((standing.section, standing.count.into())),
+                SeatView::Standing(standing) => places.standing.push((standing.section, standing.count.into())),
             }
         }
         let held_until = reservation.held_until.parse::<jiff::Timestamp>();
@@ -343,17 +331,8 @@ impl Session<'_> {
     }
 
     /// Sends a call. Anything but its answer is recorded as a refusal.
-    async fn call<T>(
-        &self,
-        name: &str,
-        call: &Call<T>,
-        headers: &str,
-        timeouts: Timeouts,
-    ) -> Option<T> {
-        let answered = self
-            .sale
-            .call(name, self.first_node, call, headers, timeouts)
-            .await;
+    async fn call<T>(&self, name: &str, call: &Call<T>, headers: &str, timeouts: Timeouts) -> Option<T> {
+        let answered = self.sale.call(name, self.first_node, call, headers, timeouts).await;
         answered.unwrap_or_else(|_| {
             self.sale.record().add_refusal(name, 0, "unanswered");
             None
@@ -373,10 +352,7 @@ fn choose_alternatives(alternatives: &mut Vec<String>, rng: &mut Rng) -> Option<
     let count = (1 + rng.index(4)).min(alternatives.len());
     let seats = alternatives.drain(..count).collect();
     alternatives.clear();
-    Some(SeatRequest::Seats {
-        seats,
-        standing: None,
-    })
+    Some(SeatRequest::Seats { seats, standing: None })
 }
 
 /// Sleeps for a random time between two bounds.

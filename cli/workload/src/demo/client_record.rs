@@ -192,9 +192,7 @@ impl ClientRecord {
 
     /// Withdraws all claims of an order that was lost with its shard.
     pub fn forget(&mut self, entry: usize) {
-        self.update_seats(entry, |seat| {
-            (seat.paid, seat.may_be_released) = (false, true)
-        });
+        self.update_seats(entry, |seat| (seat.paid, seat.may_be_released) = (false, true));
         if let OrderOutcome::Paid { tickets } = &self.entries[entry].claim.outcome {
             self.tickets_verified = self.tickets_verified.saturating_sub(tickets.len() as u64);
         }
@@ -244,10 +242,7 @@ mod tests {
         let mut record = ClientRecord::default();
         record.add_grant(entry("o1", 1_000), 0);
         let second = record.add_grant(entry("o2", 2_000), 1_000);
-        assert!(
-            !record.findings.is_broken(),
-            "a hold has ended at its deadline"
-        );
+        assert!(!record.findings.is_broken(), "a hold has ended at its deadline");
         record.allow_early_release(second);
         record.add_grant(entry("o3", 3_000), 1_500);
         assert!(!record.findings.is_broken());

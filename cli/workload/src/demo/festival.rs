@@ -113,10 +113,7 @@ pub fn choose(event: &EventView, rng: &mut Rng) -> Option<SeatRequest> {
     };
     let (extras, tickets): (Vec<_>, Vec<_>) = event.areas.iter().partition(|it| it.is_extra());
     let count = 1 + rng.below(4);
-    let tickets: Vec<_> = tickets
-        .into_iter()
-        .filter_map(|it| offer(it, count))
-        .collect();
+    let tickets: Vec<_> = tickets.into_iter().filter_map(|it| offer(it, count)).collect();
     let mut wanted = vec![tickets.get(rng.index(tickets.len()))?.clone()];
     let extras = extras.into_iter().filter(|_| rng.percent(EXTRA_PERCENT));
     wanted.extend(extras.filter_map(|it| offer(it, 1)));
@@ -125,13 +122,10 @@ pub fn choose(event: &EventView, rng: &mut Rng) -> Option<SeatRequest> {
 
 /// The sections of an area's tiers, as the API names them.
 fn sections(area: &Area) -> impl Iterator<Item = String> {
-    area.tiers
-        .iter()
-        .enumerate()
-        .map(|(at, tier)| match &tier.name {
-            Some(name) if at > 0 => format!("{} – {name}", area.name),
-            _ => area.name.clone(),
-        })
+    area.tiers.iter().enumerate().map(|(at, tier)| match &tier.name {
+        Some(name) if at > 0 => format!("{} – {name}", area.name),
+        _ => area.name.clone(),
+    })
 }
 
 impl Limit {
@@ -162,17 +156,9 @@ impl Festival {
             ));
         }
         for area in &event.areas {
-            limits.extend(Limit::new(
-                area.name.clone(),
-                area.capacity,
-                sections(area).collect(),
-            ));
+            limits.extend(Limit::new(area.name.clone(), area.capacity, sections(area).collect()));
             for (tier, section) in area.tiers.iter().zip(sections(area)) {
-                let name = format!(
-                    "{} ({})",
-                    area.name,
-                    tier.name.as_deref().unwrap_or_default()
-                );
+                let name = format!("{} ({})", area.name, tier.name.as_deref().unwrap_or_default());
                 limits.extend(Limit::new(name, tier.quantity, vec![section]));
             }
         }
@@ -184,9 +170,7 @@ impl Festival {
     }
 
     fn requested(&self) -> MutexGuard<'_, Places> {
-        self.requested
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
+        self.requested.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// To be called before a request is sent.
@@ -195,12 +179,7 @@ impl Festival {
     }
 
     /// Withdraws a request that was refused for lack of places. That breaks P1 if they fit beside those of all other requests.
-    pub fn add_refusal(
-        &self,
-        wanted: &[(String, u64)],
-        code: &str,
-        findings: &mut VerificationReport,
-    ) {
+    pub fn add_refusal(&self, wanted: &[(String, u64)], code: &str, findings: &mut VerificationReport) {
         if code != Code::NOT_ENOUGH_SEATS.error {
             return;
         }
@@ -218,9 +197,7 @@ impl Festival {
             );
         }
         for (section, count) in wanted {
-            requested
-                .entry(section.clone())
-                .and_modify(|it| *it -= count);
+            requested.entry(section.clone()).and_modify(|it| *it -= count);
         }
     }
 
@@ -240,24 +217,16 @@ impl Festival {
         }
         let tickets: u64 = self.admissions.iter().filter_map(|it| paid.get(it)).sum();
         if tickets != counts.sold {
-            let what =
-                format!("buyers have paid for {tickets} tickets, but the API reports {counts:?}");
+            let what = format!("buyers have paid for {tickets} tickets, but the API reports {counts:?}");
             findings.add_violation(Promise::P1, what);
         }
         let is_sold_out = counts.available == 0 && counts.held == 0;
         let reports = self.limits.iter().enumerate().map(|(at, limit)| {
             let (name, capacity, sold) = (limit.name.clone(), limit.capacity, limit.sum(&paid));
             if sold > capacity || sold < capacity && is_sold_out && at < DAYS.len() {
-                findings.add_violation(
-                    Promise::P1,
-                    format!("{name} has sold {sold} of {capacity} places"),
-                );
+                findings.add_violation(Promise::P1, format!("{name} has sold {sold} of {capacity} places"));
             }
-            LimitReport {
-                name,
-                capacity,
-                sold,
-            }
+            LimitReport { name, capacity, sold }
         });
         reports.collect()
     }
@@ -281,22 +250,14 @@ mod tests {
         let is_broken = |(day_tickets, refused): (u64, u64)| {
             let admissions = vec!["Friday".to_owned(), "Weekend".to_owned()];
             let festival = Festival {
-                limits: Vec::from_iter(Limit::new(
-                    "Friday".to_owned(),
-                    Some(5),
-                    admissions.clone(),
-                )),
+                limits: Vec::from_iter(Limit::new("Friday".to_owned(), Some(5), admissions.clone())),
                 admissions,
                 requested: Mutex::default(),
             };
             let (mut findings, passes) = (VerificationReport::default(), places("Weekend", 3));
             festival.add_request(&passes);
             festival.add_request(&places("Friday", refused));
-            festival.add_refusal(
-                &places("Friday", refused),
-                Code::NOT_ENOUGH_SEATS.error,
-                &mut findings,
-            );
+            festival.add_refusal(&places("Friday", refused), Code::NOT_ENOUGH_SEATS.error, &mut findings);
             let order = ClientOrder {
                 order: String::new(),
                 event: String::new(),
@@ -306,9 +267,7 @@ mod tests {
                 },
                 amount: 1,
                 currency: String::new(),
-                outcome: OrderOutcome::Paid {
-                    tickets: Vec::new(),
-                },
+                outcome: OrderOutcome::Paid { tickets: Vec::new() },
             };
             let counts = CountsView {
                 sold: 3 + day_tickets,

@@ -26,10 +26,7 @@ pub async fn describe(cluster: &Cluster, stadium: &Stadium) -> Result<Vec<String
 }
 
 /// The shard of each section by its name, once all shards have installed the event.
-async fn await_shards(
-    cluster: &Cluster,
-    stadium: &Stadium,
-) -> Result<BTreeMap<String, u32>, Error> {
+async fn await_shards(cluster: &Cluster, stadium: &Stadium) -> Result<BTreeMap<String, u32>, Error> {
     let start = Instant::now();
     loop {
         let mut shards = BTreeMap::new();
@@ -54,9 +51,9 @@ async fn await_shards(
 
 /// The names of the selected sections. Consecutive ones of the same kind become a range.
 fn ranges(stadium: &Stadium, is_selected: impl Fn(&str) -> bool) -> String {
-    let runs = stadium.sections.chunk_by(|a, b| {
-        is_selected(&a.name) == is_selected(&b.name) && a.grid.is_some() == b.grid.is_some()
-    });
+    let runs = stadium
+        .sections
+        .chunk_by(|a, b| is_selected(&a.name) == is_selected(&b.name) && a.grid.is_some() == b.grid.is_some());
     let selected = runs.filter(|run| is_selected(&run[0].name));
     let names = selected.map(|run| match run {
         [first, .., last] => format!("{}-{}", first.name, last.name),

@@ -50,9 +50,7 @@ pub async fn prepare(cluster: &Cluster) -> Result<Loss, Error> {
         },
         sections,
     );
-    let other_event = open_event::submit(&cluster.http_addresses(), &event)
-        .await?
-        .id;
+    let other_event = open_event::submit(&cluster.http_addresses(), &event).await?.id;
     let admin = cluster.newest().admin;
     let mut replicas = fetch::replica(admin).await?.groups.into_iter();
     let other = replicas.find(|it| it.sections.iter().any(|it| it.event_id == other_event));
@@ -69,10 +67,7 @@ pub async fn prepare(cluster: &Cluster) -> Result<Loss, Error> {
     let choices = groups.iter().map(|it| (it.voters.clone(), lost_with(it)));
     let choices = choices.filter(|(_, lost)| !needed.iter().any(|it| lost.contains(it)));
     let (voters, shards) = choices.min_by_key(|(_, lost)| lost.len()).ok_or_else(|| {
-        Error::Invalid(
-            "--lose-shard needs two shards with different voters, as with --shard-nodes 6"
-                .to_owned(),
-        )
+        Error::Invalid("--lose-shard needs two shards with different voters, as with --shard-nodes 6".to_owned())
     })?;
     Ok(Loss {
         voters,
@@ -88,8 +83,7 @@ pub async fn destroy_and_repair(
     loss: &Loss,
     progress: &Progress,
 ) -> Result<MaintenanceLog, Error> {
-    let mut buyer =
-        Buyer::sign_in(&cluster.http_addresses(), "next-door", &loss.other_event).await?;
+    let mut buyer = Buyer::sign_in(&cluster.http_addresses(), "next-door", &loss.other_event).await?;
     let mut log = MaintenanceLog::start(sale).await;
     let is_repaired = AtomicBool::new(false);
     let buy = async {
@@ -126,10 +120,7 @@ pub async fn destroy_and_repair(
         );
         findings.iter().for_each(|finding| progress.print(finding));
         let lost = forget_lost_orders(sale, exposed, &findings).await;
-        log.add(
-            progress,
-            format!("{lost} orders were lost with the newest log entries"),
-        );
+        log.add(progress, format!("{lost} orders were lost with the newest log entries"));
         if findings.iter().any(|it| it.starts_with("paused")) {
             let path = format!("/admin/events/{}/sale", sale.nights[0]);
             cluster
@@ -146,12 +137,9 @@ pub async fn destroy_and_repair(
 /// Buys a ticket of the second event. No request may fail.
 async fn buy(buyer: &mut Buyer, event: &str) -> Result<ClientOrder, Error> {
     let failed = |answer| Error::Repair(format!("an event in another shard has answered {answer}"));
-    let wanted = serde_json::from_value(
-        json!({"event_id": event, "general_admission": [{"section": AREA, "count": 1}]}),
-    );
-    let answer = buyer
-        .reserve(&wanted.map_err(open_event::Error::from)?)
-        .await;
+    let wanted =
+        serde_json::from_value(json!({"event_id": event, "general_admission": [{"section": AREA, "count": 1}]}));
+    let answer = buyer.reserve(&wanted.map_err(open_event::Error::from)?).await;
     let held: ReserveAnswer = answer.read().ok_or_else(|| failed(answer.json()))?;
     loop {
         let answer = buyer.pay(&held.order_id, "pm_ok").await;
@@ -196,25 +184,18 @@ fn exposed_orders(sale: &Sale, loss: &Loss) -> BTreeSet<usize> {
     let entries = record.entries().iter().enumerate();
     let entries = entries.filter(|(_, it)| loss.shards.contains(&home(&it.claim.order)));
     let exposed: BTreeSet<usize> = entries.map(|(entry, _)| entry).collect();
-    exposed
-        .iter()
-        .for_each(|entry| record.allow_early_release(*entry));
+    exposed.iter().for_each(|entry| record.allow_early_release(*entry));
     exposed
 }
 
 async fn repair(cluster: &Cluster, loss: &Loss) -> Result<Vec<String>, Error> {
     for shard in &loss.shards {
-        let request = json!(RepairRequest {
-            shard: *shard as u16
-        });
-        cluster
-            .admin_request("POST", "/admin/repair", &request)
-            .await?;
+        let request = json!(RepairRequest { shard: *shard as u16 });
+        cluster.admin_request("POST", "/admin/repair", &request).await?;
     }
     let start = Instant::now();
     while start.elapsed() < TIMEOUT {
-        let repair: RepairView =
-            fetch::json(cluster.newest().admin, "/admin/repair", TIMEOUT).await?;
+        let repair: RepairView = fetch::json(cluster.newest().admin, "/admin/repair", TIMEOUT).await?;
         if !repair.is_running {
             return Ok(repair.findings);
         }

@@ -85,9 +85,7 @@ impl MaintenanceLog {
             quiet_pause_ms: pause(self.baseline_start, self.start),
             longest_pause_ms: pause(self.start, self.end),
             paid_after_step: record.paid_after_step,
-            done: steps
-                .map(|(at, step)| (since_start(*at), step.clone()))
-                .collect(),
+            done: steps.map(|(at, step)| (since_start(*at), step.clone())).collect(),
         }
     }
 }
@@ -95,9 +93,7 @@ impl MaintenanceLog {
 impl MaintenanceReport {
     pub fn lines(&self) -> Vec<String> {
         let steps = self.done.iter();
-        let mut lines: Vec<String> = steps
-            .map(|(at, step)| format!("{at:>6} s  {step}"))
-            .collect();
+        let mut lines: Vec<String> = steps.map(|(at, step)| format!("{at:>6} s  {step}")).collect();
         lines.push(format!(
             "reserve p99 {} ms before the maintenance ({} requests), {} ms during it ({} requests); \
              longest pause {} ms before, {} ms during",
@@ -110,9 +106,7 @@ impl MaintenanceReport {
         ));
         if self.paid_after_step > 0 {
             let orders = self.paid_after_step;
-            lines.push(format!(
-                "{orders} orders were opened before a step and paid after it"
-            ));
+            lines.push(format!("{orders} orders were opened before a step and paid after it"));
         }
         lines
     }
@@ -148,9 +142,7 @@ mod tests {
         for ms in (1_000..1_400).chain(1_650..2_000) {
             record.grants.push(at(ms));
             let slow = ms % 50 == 0;
-            record
-                .reserves
-                .push((at(ms), if slow { 9_000 } else { 1_500 }));
+            record.reserves.push((at(ms), if slow { 9_000 } else { 1_500 }));
         }
         record.reserves.push((at(2_500), 999_999));
         let log = MaintenanceLog {

@@ -103,12 +103,7 @@ pub enum Show {
 
 impl Options {
     fn seats_per_night(&self) -> u32 {
-        self.seats
-            / if self.show == Show::Tour {
-                tour::NIGHTS
-            } else {
-                1
-            }
+        self.seats / if self.show == Show::Tour { tour::NIGHTS } else { 1 }
     }
 }
 
@@ -121,10 +116,7 @@ pub enum Error {
     #[error("the sale cannot be verified: {0}")]
     Verify(#[from] fetch::Error),
     #[error("{path}: {source}")]
-    File {
-        path: PathBuf,
-        source: std::io::Error,
-    },
+    File { path: PathBuf, source: std::io::Error },
     /// The options contradict each other.
     #[error("{0}")]
     Invalid(String),
@@ -158,10 +150,7 @@ const PAYMENT_DELAY_MS: u64 = 500;
 const DISPLAY_INTERVAL: Duration = Duration::from_millis(250);
 
 /// Runs a demo. The returned cluster is still running.
-pub fn run<'a>(
-    options: &'a Options,
-    progress: &'a Progress,
-) -> BoxFuture<'a, Result<(Report, Cluster), Error>> {
+pub fn run<'a>(options: &'a Options, progress: &'a Progress) -> BoxFuture<'a, Result<(Report, Cluster), Error>> {
     Box::pin(async move {
         let plan = Plan {
             has_second_provider: options.provider_outage,
@@ -205,9 +194,7 @@ pub fn run<'a>(
         };
         let (tour, festival, event) = create_events(&cluster, options, progress).await?;
         let fault = if options.plants_panic {
-            Some(Fault::Panic(
-                planted_panic::plant(&mut cluster, &event.id).await?,
-            ))
+            Some(Fault::Panic(planted_panic::plant(&mut cluster, &event.id).await?))
         } else {
             loss.map(Fault::Loss)
         };
@@ -234,8 +221,7 @@ pub fn run<'a>(
         let monitor = Arc::new(NodeMonitor::new(&cluster));
 
         let start = Instant::now();
-        let (kills, maintenance, last_seats) =
-            sell(&sale, &monitor, &mut cluster, fault, options, progress).await?;
+        let (kills, maintenance, last_seats) = sell(&sale, &monitor, &mut cluster, fault, options, progress).await?;
         let duration = start.elapsed();
         let seats = u64::from(options.seats_per_night());
         let (mut findings, counts) = verify::verify_sale(&sale, &cluster, seats, progress).await?;
@@ -313,10 +299,7 @@ async fn audit_tour(
     };
     let call = calls::phases_list(&tour.nights[0]);
     let figures = open_event::send(&sale.client, &call, &tour.organizer, 200, "the phases").await?;
-    let (record, stadium) = (
-        sale.record(),
-        Stadium::with_seats(options.seats_per_night()),
-    );
+    let (record, stadium) = (sale.record(), Stadium::with_seats(options.seats_per_night()));
     let report = tour_audit::audit(record.entries(), &tour.nights, &stadium, &figures, findings);
     Ok(Some(report))
 }
@@ -341,9 +324,7 @@ async fn sell(
             Disturbances::maintenance(upgrade::estimated_seconds(options.nodes) + adding)
         }
         (None, None) if fault.is_some() => Disturbances::maintenance(ESTIMATED_SECONDS_OF_FAULT),
-        (None, None) if options.provider_outage => {
-            Disturbances::maintenance(outage::ESTIMATED_SECONDS)
-        }
+        (None, None) if options.provider_outage => Disturbances::maintenance(outage::ESTIMATED_SECONDS),
         // A change takes about as long as a kill.
         (None, None) => Disturbances::kills(options.kills + changes.len() as u64),
     });
@@ -380,8 +361,7 @@ async fn sell(
             }
             maintenance = Some(log);
         } else if let Some(Fault::Loss(loss)) = &fault {
-            let log =
-                lost_shard::destroy_and_repair(cluster, sale, monitor, loss, progress).await?;
+            let log = lost_shard::destroy_and_repair(cluster, sale, monitor, loss, progress).await?;
             maintenance = Some(log);
         } else if let Some(Fault::Panic(plant)) = &fault {
             let log = planted_panic::halt_and_restore(cluster, sale, plant, progress).await?;
@@ -395,9 +375,7 @@ async fn sell(
                 disturbances.kill_done();
             }
             let planned = options.kills;
-            kills =
-                node_kills::kill_nodes(planned, cluster, sale, monitor, &disturbances, progress)
-                    .await?;
+            kills = node_kills::kill_nodes(planned, cluster, sale, monitor, &disturbances, progress).await?;
         }
         sale.rate_limiter.disable();
         Ok::<_, Error>((kills, maintenance))
@@ -417,12 +395,7 @@ async fn sell(
 }
 
 /// Shows the progress, and ends the sale when the event is sold out, the time is over, or sales have stalled.
-async fn watch(
-    sale: &Sale,
-    monitor: &NodeMonitor,
-    options: &Options,
-    progress: &Progress,
-) -> LastSeats {
+async fn watch(sale: &Sale, monitor: &NodeMonitor, options: &Options, progress: &Progress) -> LastSeats {
     let mut observer = last_seats::Observer::default();
     let start = Instant::now();
     let stall_timeout = STALL_TIMEOUT + Duration::from_secs(options.hold_seconds);
@@ -448,9 +421,7 @@ async fn watch(
             }),
         });
         progress.show(&SaleStatus {
-            phase: waiting_room
-                .map(|room| room.state.into_owned())
-                .unwrap_or_default(),
+            phase: waiting_room.map(|room| room.state.into_owned()).unwrap_or_default(),
             total: counts.capacity - counts.blocked,
             sold: counts.sold,
             held: counts.held,

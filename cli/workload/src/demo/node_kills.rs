@@ -86,11 +86,7 @@ pub async fn kill_nodes(
     Ok(kills)
 }
 
-async fn kill_all(
-    cluster: &mut Cluster,
-    monitor: &NodeMonitor,
-    progress: &Progress,
-) -> Result<NodeKill, Error> {
+async fn kill_all(cluster: &mut Cluster, monitor: &NodeMonitor, progress: &Progress) -> Result<NodeKill, Error> {
     progress.print("kill -9 all nodes at once");
     let at = Instant::now();
     let nodes = cluster.remaining();
@@ -108,21 +104,12 @@ async fn kill_all(
     }
     let seconds = at.elapsed().as_secs_f64();
     progress.print(&format!("all nodes are ready again after {seconds:.1} s"));
-    Ok(NodeKill {
-        at,
-        node: None,
-        led: 0,
-    })
+    Ok(NodeKill { at, node: None, led: 0 })
 }
 
 /// Measures the pause that each kill caused. `grants` are the times of all granted reservations of the sale,
 /// which lasted from `start` to `end`.
-pub fn measure_pauses(
-    kills: &[NodeKill],
-    grants: &[Instant],
-    start: Instant,
-    end: Instant,
-) -> Vec<KillReport> {
+pub fn measure_pauses(kills: &[NodeKill], grants: &[Instant], start: Instant, end: Instant) -> Vec<KillReport> {
     let next = |index: usize| kills.get(index + 1).map_or(end, |kill| kill.at);
     let report = |(index, kill): (usize, &NodeKill)| {
         let until = next(index).min(kill.at + PAUSE_WINDOW);

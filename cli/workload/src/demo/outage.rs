@@ -66,10 +66,7 @@ fn charges_of(payments: &[Payment]) -> usize {
 }
 
 /// Compares each provider's own books with the postings of its account. It is empty with only one provider.
-pub async fn audit(
-    cluster: &Cluster,
-    findings: &mut VerificationReport,
-) -> Result<Vec<AccountReport>, Error> {
+pub async fn audit(cluster: &Cluster, findings: &mut VerificationReport) -> Result<Vec<AccountReport>, Error> {
     if cluster.second_provider.is_none() {
         return Ok(Vec::new());
     }

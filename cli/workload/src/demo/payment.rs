@@ -73,13 +73,9 @@ impl Session<'_> {
     async fn cancel(&mut self, entry: usize) {
         self.sale.record().allow_early_release(entry);
         let call = calls::order_cancel(&self.order_id(entry));
-        let answered = self.sale.call(
-            "cancel",
-            self.first_node,
-            &call,
-            &self.headers,
-            WRITE_TIMEOUTS,
-        );
+        let answered = self
+            .sale
+            .call("cancel", self.first_node, &call, &self.headers, WRITE_TIMEOUTS);
         let outcome = match answered.await {
             Ok(Some(_)) => OrderOutcome::Cancelled,
             Ok(None) | Err(_) => OrderOutcome::Unknown,
@@ -90,13 +86,9 @@ impl Session<'_> {
     /// Ends a payment that waits for the bank.
     async fn abandon_payment(&self, order: &str) {
         let call = calls::order_pay_abandon(order);
-        let answered = self.sale.call(
-            "abandon",
-            self.first_node,
-            &call,
-            &self.headers,
-            WRITE_TIMEOUTS,
-        );
+        let answered = self
+            .sale
+            .call("abandon", self.first_node, &call, &self.headers, WRITE_TIMEOUTS);
         // The payment may have been decided meanwhile; paying again tells.
         _ = answered.await;
     }
@@ -105,13 +97,7 @@ impl Session<'_> {
     async fn payment_account(&self, order: &str) -> Option<String> {
         let (sale, call) = (self.sale, calls::order_show(order));
         sale.has_accounts.then_some(())?;
-        let answered = sale.call(
-            "order",
-            self.first_node,
-            &call,
-            &self.headers,
-            READ_TIMEOUTS,
-        );
+        let answered = sale.call("order", self.first_node, &call, &self.headers, READ_TIMEOUTS);
         answered.await.ok()??.payment_account
     }
 
@@ -182,11 +168,7 @@ impl Session<'_> {
 }
 
 /// Reads the current state of an order. `None` if no node knows it or answers.
-pub(super) async fn read_outcome(
-    sale: &Sale,
-    first_node: usize,
-    entry: usize,
-) -> Option<OrderOutcome> {
+pub(super) async fn read_outcome(sale: &Sale, first_node: usize, entry: usize) -> Option<OrderOutcome> {
     let (order, headers) = order_and_headers(sale, entry);
     let call = calls::order_show(&order);
     let answered = sale.call("order", first_node, &call, &headers, READ_TIMEOUTS);
@@ -203,12 +185,7 @@ pub(super) async fn read_outcome(
 }
 
 /// Fetches the tickets of an order and verifies their signatures. A missing or invalid ticket breaks P2.
-pub(super) async fn verify_tickets(
-    sale: &Sale,
-    first_node: usize,
-    entry: usize,
-    tickets: &[String],
-) {
+pub(super) async fn verify_tickets(sale: &Sale, first_node: usize, entry: usize, tickets: &[String]) {
     let (order, headers) = order_and_headers(sale, entry);
     let event = sale.record().entries()[entry].claim.event.clone();
     for ticket in tickets {
@@ -238,8 +215,7 @@ async fn verify_ticket(
     for _ in 0..TICKET_ATTEMPTS_MAX {
         match sale.client.call(first_node, &request, READ_TIMEOUTS).await {
             Ok(answered) if answered.answer.status == 200 => {
-                let ticket: TicketView =
-                    answered.answer.json().map_err(|error| error.to_string())?;
+                let ticket: TicketView = answered.answer.json().map_err(|error| error.to_string())?;
                 let verified = sale.ticket_keys.verify(&ticket, order, event);
                 return verified.map_err(|invalid| invalid.to_string());
             }

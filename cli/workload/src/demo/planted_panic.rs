@@ -47,10 +47,7 @@ pub async fn plant(cluster: &mut Cluster, event: &str) -> Result<Plant, Error> {
 async fn join_waiting_room(cluster: &Cluster, event: &str) -> Result<(), Error> {
     let mut buyer = Buyer::sign_in(&cluster.http_addresses(), "first-to-wait", event).await?;
     let event_id = event.to_owned();
-    let join = calls::queue_join().query(&JoinQuery {
-        event_id,
-        code: None,
-    });
+    let join = calls::queue_join().query(&JoinQuery { event_id, code: None });
     let status = buyer.call(&join).await.status;
     let start = Instant::now();
     while status == 200 && start.elapsed() < TIMEOUT {
@@ -60,9 +57,7 @@ async fn join_waiting_room(cluster: &Cluster, event: &str) -> Result<(), Error> 
         }
         tokio::time::sleep(POLL_INTERVAL).await;
     }
-    Err(Error::Halt(format!(
-        "nobody waits after a join with status {status}"
-    )))
+    Err(Error::Halt(format!("nobody waits after a join with status {status}")))
 }
 
 async fn choose_shard(cluster: &Cluster) -> Result<u32, Error> {
@@ -107,12 +102,9 @@ pub async fn halt_and_restore(
     let after = totals();
     let (sold, granted) = (after.0.saturating_sub(before.0), after.1 - before.1);
     if granted == 0 {
-        return Err(Error::Halt(
-            "the other shards granted no reservation".to_owned(),
-        ));
+        return Err(Error::Halt("the other shards granted no reservation".to_owned()));
     }
-    let step =
-        format!("meanwhile the other shards granted {granted} reservations and sold {sold} seats");
+    let step = format!("meanwhile the other shards granted {granted} reservations and sold {sold} seats");
     log.add(progress, step);
 
     let request = SkipRequest {
@@ -123,8 +115,7 @@ pub async fn halt_and_restore(
         .admin_request("POST", "/admin/skip-entry", &json!(request))
         .await?;
     await_halt(cluster, shard, None).await?;
-    let step =
-        format!("usher cluster skip-entry --group {shard} --entry {ENTRY}: the shard sells again");
+    let step = format!("usher cluster skip-entry --group {shard} --entry {ENTRY}: the shard sells again");
     log.add(progress, step);
     Ok(log)
 }

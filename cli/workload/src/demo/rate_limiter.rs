@@ -132,11 +132,7 @@ mod tests {
         for _ in 0..60 {
             limiter.acquire().await;
         }
-        assert!(
-            start.elapsed() > Duration::from_millis(150),
-            "{:?}",
-            start.elapsed()
-        );
+        assert!(start.elapsed() > Duration::from_millis(150), "{:?}", start.elapsed());
         limiter.disable();
         let start = Instant::now();
         for _ in 0..10_000 {

@@ -193,10 +193,7 @@ impl Report {
             p99_ms: quantile(0.99),
             p999_ms: quantile(0.999),
             failovers: of_leaders.clone().count(),
-            longest_pause_ms: of_leaders
-                .map(|kill| kill.pause_ms)
-                .max()
-                .unwrap_or_default(),
+            longest_pause_ms: of_leaders.map(|kill| kill.pause_ms).max().unwrap_or_default(),
             restart_pause_ms: of_all.map(|kill| kill.pause_ms).max(),
             kills,
             scaling: summary.maintenance,
@@ -236,20 +233,11 @@ impl Report {
             ),
             format!(
                 "orders paid {}, charges {}, tickets verified {}, seats sold twice {}, acknowledged orders lost {}",
-                self.orders_paid,
-                self.charges,
-                self.tickets_verified,
-                self.double_sold,
-                self.lost_acks
+                self.orders_paid, self.charges, self.tickets_verified, self.double_sold, self.lost_acks
             ),
             format!(
                 "{} s: {} joins/s, {} reserves/s, reserve p50 {} ms, p99 {} ms, p99.9 {} ms",
-                self.seconds,
-                self.joins_per_s,
-                self.reserves_per_s,
-                self.p50_ms,
-                self.p99_ms,
-                self.p999_ms
+                self.seconds, self.joins_per_s, self.reserves_per_s, self.p50_ms, self.p99_ms, self.p999_ms
             ),
         ];
         let last = match self.last_seats_s {
@@ -276,9 +264,7 @@ impl Report {
         lines.extend(limits.map(|it| format!("{}: sold {} of {}", it.name, it.sold, it.capacity)));
         lines.extend(self.accounts.iter().map(AccountReport::line));
         let refusals = self.refusals.iter();
-        let refusals: Vec<_> = refusals
-            .map(|(what, count)| format!("{what}: {count}"))
-            .collect();
+        let refusals: Vec<_> = refusals.map(|(what, count)| format!("{what}: {count}")).collect();
         if !refusals.is_empty() {
             lines.push(format!("refused requests: {}", refusals.join(", ")));
         }

@@ -30,22 +30,13 @@ pub fn changes(roles: Roles) -> Vec<Change> {
         changes.extend([Change::AddFront, Change::KillFront]);
     }
     if roles.shard_nodes > 0 {
-        changes.extend([
-            Change::AddShardNode,
-            Change::DoubleShards,
-            Change::RemoveShardNode,
-        ]);
+        changes.extend([Change::AddShardNode, Change::DoubleShards, Change::RemoveShardNode]);
     }
     changes
 }
 
 /// Makes a change, and returns its description once it is complete.
-pub async fn apply(
-    change: Change,
-    cluster: &mut Cluster,
-    sale: &Sale,
-    monitor: &NodeMonitor,
-) -> Result<String, Error> {
+pub async fn apply(change: Change, cluster: &mut Cluster, sale: &Sale, monitor: &NodeMonitor) -> Result<String, Error> {
     let oldest = |cluster: &Cluster, role| {
         let index = cluster.nodes.iter().position(|node| node.role == role);
         index.expect("changes are chosen by the cluster's roles")
@@ -89,12 +80,7 @@ pub async fn apply(
 }
 
 /// Gives a cluster of core nodes its shard nodes and fronts. From then on buyers use only the fronts, if there are any.
-pub async fn add(
-    roles: Roles,
-    cluster: &mut Cluster,
-    sale: &Sale,
-    monitor: &NodeMonitor,
-) -> Result<String, Error> {
+pub async fn add(roles: Roles, cluster: &mut Cluster, sale: &Sale, monitor: &NodeMonitor) -> Result<String, Error> {
     cluster.add_roles(roles).await?;
     monitor.add_new_nodes(cluster);
     if roles.fronts > 0 {
@@ -107,11 +93,6 @@ pub async fn add(
     Ok(describe(roles))
 }
 
-pub fn describe(
-    Roles {
-        shard_nodes,
-        fronts,
-    }: Roles,
-) -> String {
+pub fn describe(Roles { shard_nodes, fronts }: Roles) -> String {
     format!("{shard_nodes} shard nodes and {fronts} fronts were added")
 }

@@ -187,9 +187,7 @@ impl Sale {
     }
 
     async fn get<T, Q>(&self, first_node: usize, call: &Call<T, Q>) -> Option<T> {
-        self.call("page", first_node, call, "", READ_TIMEOUTS)
-            .await
-            .ok()?
+        self.call("page", first_node, call, "", READ_TIMEOUTS).await.ok()?
     }
 
     /// Sends a call. A refusal or an unreadable answer is recorded under `name`, and returned as `None`.
@@ -202,15 +200,10 @@ impl Sale {
         timeouts: Timeouts,
     ) -> Result<Option<T>, NoAnswer> {
         let request = api_adapter::request(call, headers);
-        let Answer { status, body, .. } = self
-            .client
-            .call(first_node, &request, timeouts)
-            .await?
-            .answer;
+        let Answer { status, body, .. } = self.client.call(first_node, &request, timeouts).await?.answer;
         let answer = api_adapter::answer(call, status, &body).inspect_err(|refusal| {
             let cause = refusal.text("detail").filter(|_| status < 300);
-            self.record()
-                .add_refusal(name, status, cause.unwrap_or(&refusal.error));
+            self.record().add_refusal(name, status, cause.unwrap_or(&refusal.error));
         });
         Ok(answer.ok())
     }

@@ -36,8 +36,7 @@ pub async fn scale(
         monitor.add_new_nodes(cluster);
         cluster
             .await_members("joining", |members| {
-                let joined =
-                    |node: &NodeView| node.id == id && node.replicas == members.groups.len();
+                let joined = |node: &NodeView| node.id == id && node.replicas == members.groups.len();
                 members.nodes.iter().any(joined)
             })
             .await?;

@@ -42,9 +42,7 @@ impl SeatRequest {
         let mut body = requests::seats(event_id, Vec::new());
         body.queue_token = Some(queue_token.to_owned());
         match self {
-            Self::BestAvailable { count } => {
-                body.best_available = Some(requests::best_available(narrow(count)))
-            }
+            Self::BestAvailable { count } => body.best_available = Some(requests::best_available(narrow(count))),
             Self::Seats { seats, standing } => {
                 body.seat_ids.clone_from(seats);
                 body.general_admission = standing.iter().map(want).collect();
@@ -69,10 +67,7 @@ pub fn choose_seats(map: &SeatMap, rng: &mut Rng) -> Option<SeatRequest> {
 }
 
 fn only_seats(seats: Vec<String>) -> SeatRequest {
-    SeatRequest::Seats {
-        seats,
-        standing: None,
-    }
+    SeatRequest::Seats { seats, standing: None }
 }
 
 fn only_standing(standing: (String, u64)) -> SeatRequest {
@@ -97,11 +92,7 @@ fn adjacent(map: &SeatMap, count: u64, rng: &mut Rng) -> Option<Vec<String>> {
             .map(|(start, _)| start)
             .collect();
         let start = row * width + *random(&free, rng)?;
-        Some(
-            (start..start + count)
-                .map(|seat| seat_id(section, seat))
-                .collect(),
-        )
+        Some((start..start + count).map(|seat| seat_id(section, seat)).collect())
     })
 }
 
@@ -133,18 +124,9 @@ fn seat_and_standing(map: &SeatMap, rng: &mut Rng) -> Option<SeatRequest> {
 /// Any free seats of one section, or standing tickets if there are none.
 fn any_free_seats(map: &SeatMap, count: u64, rng: &mut Rng) -> Option<SeatRequest> {
     let start = rng.index(map.sections.len().max(1));
-    let around = map
-        .sections
-        .iter()
-        .cycle()
-        .skip(start)
-        .take(map.sections.len());
+    let around = map.sections.iter().cycle().skip(start).take(map.sections.len());
     for section in around {
-        let free = section
-            .states
-            .bytes()
-            .enumerate()
-            .filter(|(_, state)| *state == b'A');
+        let free = section.states.bytes().enumerate().filter(|(_, state)| *state == b'A');
         let free: Vec<usize> = free.map(|(index, _)| index).collect();
         if free.is_empty() {
             continue;
@@ -163,12 +145,7 @@ fn any_free_seats(map: &SeatMap, count: u64, rng: &mut Rng) -> Option<SeatReques
 /// The id of the seat at this index of a section's states.
 fn seat_id(section: &SectionSeats, index: usize) -> String {
     let width = section.seats_per_row.max(1);
-    format!(
-        "{}-{}-{}",
-        section.name,
-        index / width + 1,
-        index % width + 1
-    )
+    format!("{}-{}-{}", section.name, index / width + 1, index % width + 1)
 }
 
 fn random<'a, T>(items: &'a [T], rng: &mut Rng) -> Option<&'a T> {
@@ -249,15 +226,11 @@ mod tests {
                 }
             }
         }
-        assert!(
-            best > 400 && floor_only > 100 && two > 100,
-            "{best} {floor_only} {two}"
-        );
+        assert!(best > 400 && floor_only > 100 && two > 100, "{best} {floor_only} {two}");
     }
 
     #[test]
-    fn the_last_seat_and_the_last_standing_ticket_are_found_and_no_seats_are_requested_after_them()
-    {
+    fn the_last_seat_and_the_last_standing_ticket_are_found_and_no_seats_are_requested_after_them() {
         let mut rng = Rng::from_seed(4);
         let last = SeatMap {
             sections: vec![section("A", 1, "SSSA"), floor(0)],
@@ -294,10 +267,7 @@ mod tests {
             standing: Some(("Floor".to_owned(), 2)),
         };
         let body = json!(request.body("e", "q"));
-        assert_eq!(
-            body["general_admission"],
-            json!([{"section": "Floor", "count": 2}])
-        );
+        assert_eq!(body["general_admission"], json!([{"section": "Floor", "count": 2}]));
         assert!(body.get("seat_ids").is_none());
     }
 }

@@ -169,9 +169,7 @@ mod tests {
                 assert!(section.capacity > 0, "{capacity}: {section:?}");
                 if let Some((rows, width)) = section.grid {
                     assert_eq!(rows * width, section.capacity);
-                    assert!(
-                        section.capacity <= 60_000 && section.blocked.len() < rows as usize * 2
-                    );
+                    assert!(section.capacity <= 60_000 && section.blocked.len() < rows as usize * 2);
                 }
             }
         }
@@ -181,18 +179,9 @@ mod tests {
     fn a_large_stadium_has_seventy_sections_of_both_kinds_and_blocked_seats() {
         let stadium = Stadium::with_seats(70_000);
         assert_eq!(stadium.sections.len(), 70);
-        let standing = stadium
-            .sections
-            .iter()
-            .filter(|section| section.grid.is_none())
-            .count();
+        let standing = stadium.sections.iter().filter(|section| section.grid.is_none()).count();
         assert_eq!(standing, 4);
-        assert!(
-            stadium
-                .sections
-                .iter()
-                .any(|section| !section.blocked.is_empty())
-        );
+        assert!(stadium.sections.iter().any(|section| !section.blocked.is_empty()));
         let sections = stadium.section_requests();
         assert_eq!(sections[0].name, "B01");
         assert!(sections[69].capacity.is_some() && sections[69].rows.is_none());

@@ -53,10 +53,7 @@ pub struct Tour {
 
 impl Tour {
     /// Creates the nights and the phases. Also returns the first night.
-    pub async fn create(
-        addresses: &[SocketAddr],
-        options: &Options,
-    ) -> Result<(Self, OpenedEvent), Error> {
+    pub async fn create(addresses: &[SocketAddr], options: &Options) -> Result<(Self, OpenedEvent), Error> {
         let in_hours = |hours: usize| rfc3339(now_ms() + hours as i64 * HOUR_MS);
         let night = |number: u32, night_of| CreateRequest {
             name: format!("Usher demo: night {number}"),
@@ -91,11 +88,7 @@ impl Tour {
             };
             let call = calls::phase_create(&first.id, &request);
             let headers = format!("{organizer}Idempotency-Key: phase-{index}\r\n");
-            phases.push(
-                send(&client, &call, &headers, 201, "a phase")
-                    .await?
-                    .phase_id,
-            );
+            phases.push(send(&client, &call, &headers, 201, "a phase").await?.phase_id);
         }
         let call = calls::phase_codes(&first.id, &number_of(PRESALE));
         let file = send(&client, &call, organizer, 200, "the presale's codes").await?;
@@ -153,8 +146,7 @@ impl Tour {
             }
             let is_done = |pages: &Pages| {
                 let mut room = pages.waiting_room.iter();
-                let is_sold =
-                    room.any(|it| it.admitted > 0 && it.available == 0 || it.state == "sold_out");
+                let is_sold = room.any(|it| it.admitted > 0 && it.available == 0 || it.state == "sold_out");
                 is_sold || finished(phase) == self.buyers
             };
             sale.wait_until(is_done).await;

@@ -45,10 +45,7 @@ pub fn audit(
     let mut people = BTreeMap::<&str, (u64, BTreeSet<&str>)>::new();
     let mut sold = BTreeMap::<(usize, &str, &str), u64>::new();
     for Entry {
-        claim,
-        person,
-        room,
-        ..
+        claim, person, room, ..
     } in entries
     {
         if matches!(claim.outcome, OrderOutcome::Paid { .. }) {
@@ -58,23 +55,19 @@ pub fn audit(
             let numbered = claim.seats.numbered.iter();
             let numbered = numbered.filter_map(|seat| Some((seat.split_once('-')?.0, 1)));
             let standing = claim.seats.standing.iter();
-            for (section, count) in numbered.chain(standing.map(|(name, count)| (&**name, *count)))
-            {
+            for (section, count) in numbered.chain(standing.map(|(name, count)| (&**name, *count))) {
                 *sold.entry((*room, &claim.event, section)).or_default() += count;
             }
         }
     }
     for (person, (seats, _)) in &people {
         if *seats > SEATS_PER_BUYER_MAX.into() {
-            violation(format!(
-                "{person} has {seats} seats, {SEATS_PER_BUYER_MAX} allowed"
-            ));
+            violation(format!("{person} has {seats} seats, {SEATS_PER_BUYER_MAX} allowed"));
         }
     }
     let sold_in = |phase, night, section| sold.get(&(phase, night, section)).copied().unwrap_or(0);
     let (mut percent, mut phases) = (0, Vec::new());
-    for (phase, ((name, _, share), figures)) in PHASES.into_iter().zip(&figures.phases).enumerate()
-    {
+    for (phase, ((name, _, share), figures)) in PHASES.into_iter().zip(&figures.phases).enumerate() {
         percent = share.map_or(100, |share| percent + u64::from(share));
         let mut report = PhaseReport {
             name,
@@ -84,8 +77,7 @@ pub fn audit(
             ceiling: 0,
         };
         for section in &stadium.sections {
-            let ceiling =
-                (u64::from(section.capacity) - section.blocked.len() as u64) * percent / 100;
+            let ceiling = (u64::from(section.capacity) - section.blocked.len() as u64) * percent / 100;
             report.ceiling += ceiling;
             for (night, of_night) in nights.iter().zip(&mut report.sold) {
                 let (night, section) = (night.as_str(), section.name.as_str());

@@ -97,14 +97,11 @@ impl Upgrade<'_> {
         self.restart_all(Release::Old).await?;
         self.restart_all(Release::New).await?;
         if !self.raises_version {
-            let step =
-                format!("both releases support version {NEWEST}, which the cluster has already");
+            let step = format!("both releases support version {NEWEST}, which the cluster has already");
             self.complete(step);
             return Ok(());
         }
-        self.cluster
-            .admin_request("POST", "/admin/version", &json!({}))
-            .await?;
+        self.cluster.admin_request("POST", "/admin/version", &json!({})).await?;
         self.complete("the cluster's version is raised".to_owned());
         let last = self.cluster.nodes.len() - 1;
         self.check_old_release_exits(last).await?;

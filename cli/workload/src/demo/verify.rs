@@ -7,8 +7,8 @@ use api_types::events::CountsView;
 use ops::verify::online::provider::Payment;
 use ops::verify::online::replica::Replica;
 use ops::verify::online::{
-    ClientOrder, Evidence, NEEDS_LOG, OrderOutcome, Promise, VerificationReport, agreement, check,
-    check_replicas, fetch,
+    ClientOrder, Evidence, NEEDS_LOG, OrderOutcome, Promise, VerificationReport, agreement, check, check_replicas,
+    fetch,
 };
 
 use super::payment::{read_outcome, verify_tickets};
@@ -69,12 +69,7 @@ pub async fn verify_sale(
     let counts = sale.read_counts().await;
     let counts = counts.unwrap_or_else(|| vec![CountsView::default(); sale.nights.len()]);
     // The areas of a festival share their places, and have their own audit.
-    for (night, counts) in sale
-        .nights
-        .iter()
-        .zip(&counts)
-        .filter(|_| sale.festival.is_none())
-    {
+    for (night, counts) in sale.nights.iter().zip(&counts).filter(|_| sale.festival.is_none()) {
         check_seat_counts(night, *counts, &replicas, seats, &mut findings);
     }
     check_ticket_count(sale, &claims, &mut findings);
@@ -83,19 +78,12 @@ pub async fn verify_sale(
 
 async fn all_payments(cluster: &Cluster) -> Result<Vec<Payment>, fetch::Error> {
     let providers: Vec<_> = cluster.providers().map(|it| it.address).collect();
-    Ok(fetch::payments_of_all(&providers)
-        .await?
-        .unwrap_or_default())
+    Ok(fetch::payments_of_all(&providers).await?.unwrap_or_default())
 }
 
 /// Waits until the last hold has expired.
 async fn await_no_holds(sale: &Sale) {
-    let last = sale
-        .record()
-        .entries()
-        .iter()
-        .map(|entry| entry.held_until_ms)
-        .max();
+    let last = sale.record().entries().iter().map(|entry| entry.held_until_ms).max();
     let remaining = last.map_or(0, |until| until - now_ms()).max(0);
     let timeout = Duration::from_millis(remaining.unsigned_abs()) + HOLD_GRACE;
     let start = Instant::now();
@@ -146,9 +134,7 @@ async fn resolve_unknown_outcomes(sale: &Sale) {
 /// instead.
 async fn lost_orders(sale: &Sale) -> Vec<String> {
     let mut lost = Vec::new();
-    for entry in orders_where(sale, |outcome| {
-        !matches!(outcome, OrderOutcome::Paid { .. })
-    }) {
+    for entry in orders_where(sale, |outcome| !matches!(outcome, OrderOutcome::Paid { .. })) {
         let first_node = entry % sale.client.node_count();
         if read_outcome(sale, first_node, entry).await.is_none() {
             lost.push(sale.record().entries()[entry].claim.order.clone());
@@ -160,9 +146,7 @@ async fn lost_orders(sale: &Sale) -> Vec<String> {
 /// Indexes of the orders whose last known outcome meets a condition.
 fn orders_where(sale: &Sale, condition: impl Fn(&OrderOutcome) -> bool) -> Vec<usize> {
     let record = sale.record();
-    let matching = record
-        .kept()
-        .filter(|(_, entry)| condition(&entry.claim.outcome));
+    let matching = record.kept().filter(|(_, entry)| condition(&entry.claim.outcome));
     matching.map(|(index, _)| index).collect()
 }
 
@@ -190,8 +174,7 @@ fn check_seat_counts(
         }
         if (sum, sold, listed) != (seats, counts.sold, counts.sold) {
             let node = &replica.node;
-            let what =
-                format!("{node} has {sum} seats, {sold} of them sold, and lists {listed} sales");
+            let what = format!("{node} has {sum} seats, {sold} of them sold, and lists {listed} sales");
             findings.add_violation(Promise::P1, what);
         }
     }

@@ -138,11 +138,7 @@ fn payments(cluster: &Cluster) -> Result<PaymentsConfig, Error> {
 }
 
 /// Writes the configuration of `node`, which lists `peers`.
-pub(super) fn write<'a>(
-    cluster: &Cluster,
-    node: &Node,
-    peers: impl Iterator<Item = &'a Node>,
-) -> Result<(), Error> {
+pub(super) fn write<'a>(cluster: &Cluster, node: &Node, peers: impl Iterator<Item = &'a Node>) -> Result<(), Error> {
     let peer = |node: &Node| PeerConfig {
         id: node.id,
         addr: node.advertised_peer.to_string(),

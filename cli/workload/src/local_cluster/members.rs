@@ -56,8 +56,7 @@ impl Cluster {
             self.nodes.push(node);
             let join = (role == Role::Core).then(|| "--join".to_owned());
             self.start_node_with(index, join.as_slice())?;
-            self.await_probe(index, "/readyz", "ready", START_TIMEOUT)
-                .await?;
+            self.await_probe(index, "/readyz", "ready", START_TIMEOUT).await?;
             Ok(index)
         })
     }
@@ -90,10 +89,8 @@ impl Cluster {
     /// Spreads voters and leaders over the members, and waits until that is done.
     pub async fn rebalance(&self) -> Result<(), Error> {
         self.await_members("joining", |_| true).await?;
-        self.admin_request("POST", "/admin/rebalance", &json!({}))
-            .await?;
-        let has_leaders =
-            |members: &MembersView| members.groups.iter().all(|it| it.wanted_leader.is_some());
+        self.admin_request("POST", "/admin/rebalance", &json!({})).await?;
+        let has_leaders = |members: &MembersView| members.groups.iter().all(|it| it.wanted_leader.is_some());
         self.await_members("rebalancing", has_leaders).await
     }
 
@@ -152,21 +149,12 @@ impl Cluster {
     }
 
     /// Sends an operator's request to the newest core node, because tests remove older ones.
-    pub async fn admin_request(
-        &self,
-        method: &str,
-        path: &str,
-        body: &serde_json::Value,
-    ) -> Result<(), Error> {
+    pub async fn admin_request(&self, method: &str, path: &str, body: &serde_json::Value) -> Result<(), Error> {
         admin_request(self.newest().admin, method, path, body).await
     }
 
     /// Waits until no change of the members is in progress and `condition` holds.
-    pub async fn await_members(
-        &self,
-        change: &str,
-        condition: impl Fn(&MembersView) -> bool,
-    ) -> Result<(), Error> {
+    pub async fn await_members(&self, change: &str, condition: impl Fn(&MembersView) -> bool) -> Result<(), Error> {
         let start = Instant::now();
         let mut last = "no answer".to_owned();
         while start.elapsed() < CHANGE_TIMEOUT {
@@ -202,12 +190,7 @@ impl Cluster {
 ///
 /// # Errors
 /// [`Error::Refused`] if the status is not 2xx or there is no answer.
-pub async fn admin_request(
-    admin: SocketAddr,
-    method: &str,
-    path: &str,
-    body: &serde_json::Value,
-) -> Result<(), Error> {
+pub async fn admin_request(admin: SocketAddr, method: &str, path: &str, body: &serde_json::Value) -> Result<(), Error> {
     let answered = call(admin, method, path, &body.to_string(), REQUEST_TIMEOUT).await;
     answered.map_err(|answer| Error::Refused {
         request: format!("{method} {path}"),

@@ -152,18 +152,12 @@ impl Cluster {
     }
 
     /// Starts a cluster that runs the `usher` at `program`, for callers that are another program.
-    pub fn start_program<'a>(
-        plan: &'a Plan,
-        program: PathBuf,
-    ) -> BoxFuture<'a, Result<Self, Error>> {
+    pub fn start_program<'a>(plan: &'a Plan, program: PathBuf) -> BoxFuture<'a, Result<Self, Error>> {
         Box::pin(async move { Self::prepare(plan, program)?.start_all().await })
     }
 
     /// Starts a cluster whose nodes run another release of `usher` until [`Node::program`] is reset.
-    pub fn start_release<'a>(
-        plan: &'a Plan,
-        release: &'a Path,
-    ) -> BoxFuture<'a, Result<Self, Error>> {
+    pub fn start_release<'a>(plan: &'a Plan, release: &'a Path) -> BoxFuture<'a, Result<Self, Error>> {
         Self::start_adapted(plan, |node| node.program = Some(release.to_owned()))
     }
 
@@ -205,13 +199,9 @@ impl Cluster {
             nodes.push(Node::new(&plan.dir, id, free()?, free()?, free()?));
         }
         let webhook_secret = format!("whsec_{}", random_hex(16));
-        let start =
-            |account| ProviderProcess::start(&program, plan, &nodes, account, &webhook_secret);
+        let start = |account| ProviderProcess::start(&program, plan, &nodes, account, &webhook_secret);
         let provider = start(DEFAULT_ACCOUNT)?;
-        let second_provider = plan
-            .has_second_provider
-            .then(|| start(SECOND_ACCOUNT))
-            .transpose()?;
+        let second_provider = plan.has_second_provider.then(|| start(SECOND_ACCOUNT)).transpose()?;
         // The nodes share the cores of this machine.
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
         Ok(Self {
@@ -240,8 +230,7 @@ impl Cluster {
     pub fn initialize<'a>(&'a mut self) -> BoxFuture<'a, Result<(), Error>> {
         Box::pin(async move {
             for index in 0..self.nodes.len() {
-                self.await_probe(index, "/livez", "alive", START_TIMEOUT)
-                    .await?;
+                self.await_probe(index, "/livez", "alive", START_TIMEOUT).await?;
             }
             let start = Instant::now();
             let node = &self.nodes[0];
@@ -273,8 +262,7 @@ impl Cluster {
     /// Starts a node that is down, and waits until it is ready.
     pub async fn restart_node(&mut self, index: usize, timeout: Duration) -> Result<(), Error> {
         self.start_node(index)?;
-        self.await_probe(index, "/readyz", "ready again", timeout)
-            .await
+        self.await_probe(index, "/readyz", "ready again", timeout).await
     }
 
     /// Kills a node with SIGKILL and waits until it has exited.
@@ -284,9 +272,7 @@ impl Cluster {
 
     /// Kills nodes with SIGKILL, as simultaneously as possible, and waits until they have exited.
     pub fn kill_nodes(&mut self, indexes: &[usize]) {
-        let children = indexes
-            .iter()
-            .filter_map(|&index| self.nodes[index].child.take());
+        let children = indexes.iter().filter_map(|&index| self.nodes[index].child.take());
         let mut children: Vec<Child> = children.collect();
         for child in &mut children {
             // This fails if the process has already exited.
@@ -298,10 +284,7 @@ impl Cluster {
     }
 
     /// Waits until `/readyz` of every node answers 200.
-    pub fn await_all_ready<'a>(
-        &'a mut self,
-        timeout: Duration,
-    ) -> BoxFuture<'a, Result<(), Error>> {
+    pub fn await_all_ready<'a>(&'a mut self, timeout: Duration) -> BoxFuture<'a, Result<(), Error>> {
         Box::pin(async move {
             for index in self.remaining() {
                 self.await_probe(index, "/readyz", "ready", timeout).await?;

@@ -52,13 +52,7 @@ pub struct NodeInfo {
 }
 
 impl Node {
-    pub(super) fn new(
-        dir: &Path,
-        id: u64,
-        http: SocketAddr,
-        peer: SocketAddr,
-        admin: SocketAddr,
-    ) -> Self {
+    pub(super) fn new(dir: &Path, id: u64, http: SocketAddr, peer: SocketAddr, admin: SocketAddr) -> Self {
         Self {
             id,
             role: Role::Core,
@@ -97,12 +91,7 @@ impl Node {
     }
 
     /// Runs `usher start` with further arguments.
-    pub(super) fn spawn(
-        &mut self,
-        program: &Path,
-        worker_threads: usize,
-        arguments: &[String],
-    ) -> Result<(), Error> {
+    pub(super) fn spawn(&mut self, program: &Path, worker_threads: usize, arguments: &[String]) -> Result<(), Error> {
         let log = open_log(&self.log)?;
         let program = self.program.as_deref().unwrap_or(program).into();
         let words = [&self.wrapper[..], &[program]].concat();
@@ -121,11 +110,7 @@ impl Node {
             path: self.log.clone(),
             source,
         })?;
-        let child = command
-            .stdin(Stdio::piped())
-            .stdout(log)
-            .stderr(stderr)
-            .spawn();
+        let child = command.stdin(Stdio::piped()).stdout(log).stderr(stderr).spawn();
         self.child = Some(child.map_err(|source| Error::Spawn {
             what: self.name(),
             source,

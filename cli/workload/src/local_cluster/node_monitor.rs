@@ -52,10 +52,7 @@ impl NodeMonitor {
         let admins = admins.unwrap_or_else(PoisonError::into_inner).clone();
         let leaders = group_leaders(&admins).await;
         for status in self.lock().iter_mut() {
-            status.leads = leaders
-                .values()
-                .filter(|leader| **leader == status.id)
-                .count();
+            status.leads = leaders.values().filter(|leader| **leader == status.id).count();
         }
     }
 

@@ -52,9 +52,7 @@ mod tests {
 
     #[test]
     fn no_port_is_assigned_twice_or_lies_in_the_range_of_outgoing_connections() {
-        let ports: Vec<u16> = (0..50)
-            .map(|_| free_address().expect("a free port").port())
-            .collect();
+        let ports: Vec<u16> = (0..50).map(|_| free_address().expect("a free port").port()).collect();
         let distinct: BTreeSet<u16> = ports.iter().copied().collect();
         assert_eq!(distinct.len(), ports.len());
         assert!(ports.iter().all(|port| PORTS.contains(port)));

@@ -110,16 +110,11 @@ fn spawn(command: &mut Command, log: &Path) -> Result<(Child, SocketAddr), Error
         listening: SocketAddr,
     }
     let what = || "the payment provider".to_owned();
-    let failed = |source| Error::Spawn {
-        what: what(),
-        source,
-    };
+    let failed = |source| Error::Spawn { what: what(), source };
     let mut child = command.spawn().map_err(failed)?;
     let mut line = String::new();
     if let Some(stdout) = child.stdout.take() {
-        BufReader::new(stdout)
-            .read_line(&mut line)
-            .map_err(failed)?;
+        BufReader::new(stdout).read_line(&mut line).map_err(failed)?;
     }
     let Ok(started) = serde_json::from_str::<Started>(&line) else {
         let _ = child.kill();

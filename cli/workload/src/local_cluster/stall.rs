@@ -28,18 +28,12 @@ pub fn watch(dir: &Path, limit: Duration) -> BoxFuture<'_, Error> {
             tokio::time::sleep(interval).await;
             let polled_at = Instant::now();
             let troubles = poll(config_files::admin_addresses(dir), interval).await;
-            since.retain(|what, (applied, _)| {
-                troubles.get(what).is_some_and(|now| now.0 == *applied)
-            });
+            since.retain(|what, (applied, _)| troubles.get(what).is_some_and(|now| now.0 == *applied));
             for (what, (applied, reason)) in troubles {
                 let (_, start) = since.entry(what.clone()).or_insert((applied, polled_at));
                 if start.elapsed() >= limit {
                     let seconds = limit.as_secs();
-                    return Error::Stalled {
-                        what,
-                        seconds,
-                        reason,
-                    };
+                    return Error::Stalled { what, seconds, reason };
                 }
             }
         }
@@ -53,18 +47,14 @@ async fn poll(admins: Vec<SocketAddr>, timeout: Duration) -> Troubles {
     for status in answers.iter().flatten() {
         // A group has no voters before it is initialized, which has a timeout of its own.
         for replica in status.groups.iter().filter(|it| !it.voters.is_empty()) {
-            groups
-                .entry(replica.group)
-                .or_default()
-                .push((status.node_id, replica));
+            groups.entry(replica.group).or_default().push((status.node_id, replica));
         }
     }
     let mut errors = answers.iter().filter_map(|answer| answer.as_ref().err());
     if groups.is_empty() && errors.any(fetch::Error::is_timeout) {
         return [("the cluster".to_owned(), (0, "no node answers"))].into();
     }
-    let named =
-        |(group, replicas): (u32, Vec<_>)| Some((format!("group {group}"), trouble(&replicas)?));
+    let named = |(group, replicas): (u32, Vec<_>)| Some((format!("group {group}"), trouble(&replicas)?));
     groups.into_iter().filter_map(named).collect()
 }
 
@@ -74,10 +64,7 @@ fn trouble(replicas: &[(u64, &GroupView)]) -> Option<(u64, &'static str)> {
         .iter()
         .max_by_key(|(_, it)| (it.term, it.role == "leader", it.applied))?;
     let answering: BTreeSet<u64> = replicas.iter().map(|(node, _)| *node).collect();
-    let voters = newest
-        .voters
-        .iter()
-        .filter(|voter| answering.contains(voter));
+    let voters = newest.voters.iter().filter(|voter| answering.contains(voter));
     let reason = if voters.count() <= newest.voters.len() / 2 {
         "no majority of its voters answers"
     } else if newest.role != "leader" {

@@ -20,12 +20,7 @@ const REFUSING_PERCENT: u8 = 10;
 const ABSENT_PERCENT: u8 = 5;
 
 /// `GET /bank/{id}` asks the buyer, and `POST` with `answer=confirm` or `answer=refuse` decides. Both lead back to the shop.
-pub(super) fn answer(
-    shared: &Shared,
-    method: &Method,
-    id: &str,
-    body: &[u8],
-) -> Response<Full<Bytes>> {
+pub(super) fn answer(shared: &Shared, method: &Method, id: &str, body: &[u8]) -> Response<Full<Bytes>> {
     let payment = lock(&shared.payments).payment(id).cloned();
     let Some(payment) = payment else {
         return page(404, "<h1>No such payment</h1>");

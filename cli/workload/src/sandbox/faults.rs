@@ -74,9 +74,7 @@ impl FaultsUpdate {
             decline_percent: self.decline_percent.unwrap_or(old.decline_percent),
             challenge_percent: self.challenge_percent.unwrap_or(old.challenge_percent),
             accepted_percent: self.accepted_percent.unwrap_or(old.accepted_percent),
-            duplicate_webhook_percent: self
-                .duplicate_webhook_percent
-                .unwrap_or(old.duplicate_webhook_percent),
+            duplicate_webhook_percent: self.duplicate_webhook_percent.unwrap_or(old.duplicate_webhook_percent),
             reorder_webhooks: self.reorder_webhooks.unwrap_or(old.reorder_webhooks),
         }
     }

@@ -74,11 +74,7 @@ impl Journal {
         let line = Line {
             key: key.to_owned(),
             record: record.clone(),
-            payment: record
-                .payment
-                .as_ref()
-                .and_then(|id| payments.payment(id))
-                .cloned(),
+            payment: record.payment.as_ref().and_then(|id| payments.payment(id)).cloned(),
         };
         let failed = |source| Error::Ledger {
             path: self.path.clone(),

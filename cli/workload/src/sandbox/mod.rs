@@ -44,10 +44,7 @@ pub struct Options {
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
     #[error("cannot listen on {address}: {source}")]
-    Listen {
-        address: SocketAddr,
-        source: io::Error,
-    },
+    Listen { address: SocketAddr, source: io::Error },
     #[error("cannot use the ledger {path}: {source}")]
     Ledger { path: PathBuf, source: io::Error },
     /// A line other than the last one cannot be parsed. Lines are numbered from 1.

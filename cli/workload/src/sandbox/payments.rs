@@ -140,11 +140,7 @@ impl Payments {
         match &known.answer {
             None => Begun::Answered(StoredAnswer::error(409, "key_in_use")),
             Some(answer) => {
-                if let Some(payment) = known
-                    .payment
-                    .as_ref()
-                    .and_then(|id| self.payments.get_mut(id))
-                {
+                if let Some(payment) = known.payment.as_ref().and_then(|id| self.payments.get_mut(id)) {
                     payment.calls += 1;
                 }
                 Begun::Answered(answer.clone())
@@ -153,13 +149,7 @@ impl Payments {
     }
 
     /// Executes an operation and stores its answer. `first_state` applies to authorizations without a test method.
-    pub fn settle(
-        &mut self,
-        key: &str,
-        operation: &Operation,
-        first_state: ProviderState,
-        now_ms: u64,
-    ) -> Settled {
+    pub fn settle(&mut self, key: &str, operation: &Operation, first_state: ProviderState, now_ms: u64) -> Settled {
         let (id, result) = match operation {
             Operation::Authorize(authorization) => {
                 let (id, answer) = self.authorize(key, authorization, first_state, now_ms);
@@ -199,9 +189,7 @@ impl Payments {
     pub fn by_key(&self, key: &str) -> Result<Option<&Payment>, StoredAnswer> {
         match self.keys.get(key) {
             Some(KeyRecord { answer: None, .. }) => Err(StoredAnswer::error(409, "key_in_use")),
-            Some(KeyRecord {
-                payment: Some(id), ..
-            }) => Ok(self.payments.get(id)),
+            Some(KeyRecord { payment: Some(id), .. }) => Ok(self.payments.get(id)),
             _ => Ok(None),
         }
     }
@@ -278,12 +266,7 @@ impl Payments {
 
 impl Change {
     /// The error is the answer to a change that was refused.
-    fn apply(
-        &self,
-        payment: &mut Payment,
-        key: &str,
-        now_ms: u64,
-    ) -> Result<StoredAnswer, StoredAnswer> {
+    fn apply(&self, payment: &mut Payment, key: &str, now_ms: u64) -> Result<StoredAnswer, StoredAnswer> {
         payment.calls += u64::from(!matches!(self, Self::Bank(_)));
         let (is_done, error) = match self {
             Self::Capture => (payment.capture(), "not_capturable"),
@@ -297,7 +280,8 @@ impl Change {
                 };
                 match payment.refund(request).cloned() {
                     Ok(refund) => {
-                        let body = json!({"id": payment.id, "status": "refunded", "amount": refund.amount, "refund": refund});
+                        let body =
+                            json!({"id": payment.id, "status": "refunded", "amount": refund.amount, "refund": refund});
                         return Ok(StoredAnswer::ok(body));
                     }
                     Err(RefundRefusal::Final(reason)) => {

@@ -32,17 +32,11 @@ pub(super) async fn answer(
     let path = request.uri().path().to_owned();
     let query = request.uri().query().unwrap_or_default().to_owned();
     let key = request.headers().get("idempotency-key");
-    let key = key
-        .and_then(|key| key.to_str().ok())
-        .unwrap_or_default()
-        .to_owned();
+    let key = key.and_then(|key| key.to_str().ok()).unwrap_or_default().to_owned();
     let return_url = request.headers().get("return-url");
     let return_url = return_url.and_then(|url| url.to_str().ok());
     let return_url = return_url.unwrap_or_default().to_owned();
-    let Ok(body) = Limited::new(request.into_body(), BODY_BYTES_MAX)
-        .collect()
-        .await
-    else {
+    let Ok(body) = Limited::new(request.into_body(), BODY_BYTES_MAX).collect().await else {
         return Ok(problem(413, "body_too_large"));
     };
     let body = body.to_bytes();
@@ -250,11 +244,7 @@ pub(super) fn send_webhook(shared: &Shared, event: Value) {
     let faults = *lock(&shared.faults);
     let (twice, delay) = {
         let mut rng = lock(&shared.rng);
-        let delay_ms = if faults.reorder_webhooks {
-            rng.below(500)
-        } else {
-            0
-        };
+        let delay_ms = if faults.reorder_webhooks { rng.below(500) } else { 0 };
         (
             rng.percent(faults.duplicate_webhook_percent),
             Duration::from_millis(delay_ms),

@@ -72,13 +72,7 @@ impl Webhooks {
         let queue = Arc::new(Queue::default());
         for task in 0..DELIVERY_TASKS {
             let first = task % endpoints.len();
-            let deliver = deliver(
-                queue.clone(),
-                endpoints.clone(),
-                first,
-                secret.clone(),
-                now.clone(),
-            );
+            let deliver = deliver(queue.clone(), endpoints.clone(), first, secret.clone(), now.clone());
             tokio::spawn(deliver);
         }
         Ok(Self { queue: Some(queue) })
@@ -110,25 +104,16 @@ impl Webhooks {
 }
 
 /// Sends queued events one after the other. A failed delivery is queued again after a backoff.
-async fn deliver(
-    queue: Arc<Queue>,
-    endpoints: Vec<Endpoint>,
-    first: usize,
-    secret: String,
-    now: Now,
-) {
+async fn deliver(queue: Arc<Queue>, endpoints: Vec<Endpoint>, first: usize, secret: String, now: Now) {
     let connections = endpoints.iter();
-    let mut connections: Vec<Connection> = connections
-        .map(|endpoint| Connection::new(endpoint.address))
-        .collect();
+    let mut connections: Vec<Connection> = connections.map(|endpoint| Connection::new(endpoint.address)).collect();
     let mut current = first;
     loop {
         let mut delivery = queue.pop().await;
         let body = delivery.body.to_string();
         let signature = webhook_signature(secret.as_bytes(), now() / 1000, body.as_bytes());
         let headers = format!("Usher-Signature: {signature}\r\n");
-        let request =
-            Request::post(&endpoints[current].path, body.as_bytes()).with_headers(&headers);
+        let request = Request::post(&endpoints[current].path, body.as_bytes()).with_headers(&headers);
         let answered = connections[current].call(&request, DELIVERY_TIMEOUT).await;
         if answered.is_ok_and(|reply| reply.status == 200) {
             continue;
@@ -149,9 +134,7 @@ async fn deliver(
 }
 
 fn parse_url(url: &str) -> Result<Endpoint, Error> {
-    let invalid = || Error::Webhook {
-        url: url.to_owned(),
-    };
+    let invalid = || Error::Webhook { url: url.to_owned() };
     let uri = url.parse::<Uri>().map_err(|_| invalid())?;
     let authority = uri.authority().filter(|_| uri.scheme_str() == Some("http"));
     let address = authority.and_then(|it| it.as_str().parse().ok());

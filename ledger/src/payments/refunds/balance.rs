@@ -26,12 +26,7 @@ impl Ledger {
     /// the first refund fails, the second pays its claim, and the two tickets have their 100 again.
     ///
     /// If the order has no number for a further part, the rest stays an [excess](Self::excess_refunds), which holds its outflows.
-    pub(crate) fn balance_refunds(
-        &mut self,
-        id: OrderId,
-        carried: &[CarriedMoney],
-        voiding: Voiding,
-    ) {
+    pub(crate) fn balance_refunds(&mut self, id: OrderId, carried: &[CarriedMoney], voiding: Voiding) {
         let (Ok(()) | Err(_)) = self.try_to_balance(id, carried, voiding);
         if self.is_disputed(id) {
             self.release_disputes_for_claims(id);
@@ -40,12 +35,7 @@ impl Ledger {
         self.forget_answered_calls(id);
     }
 
-    fn try_to_balance(
-        &mut self,
-        id: OrderId,
-        carried: &[CarriedMoney],
-        voiding: Voiding,
-    ) -> Result<(), Rejection> {
+    fn try_to_balance(&mut self, id: OrderId, carried: &[CarriedMoney], voiding: Voiding) -> Result<(), Rejection> {
         let covered = self.covered_refunds(self.paid_order(id)?);
         let reported = self.reported_refunds(id);
         self.release_failed(id, covered.saturating_sub(reported))?;
@@ -63,9 +53,9 @@ impl Ledger {
         };
         let mut amount = self.open_claims(order).min(self.refunded_in_advance(order));
         let paid = order.payment_key();
-        let parts = self.parts_of_payment(order).filter(|(key, part)| {
-            part.state == AttemptState::ChargedBack && key.kind() == PaymentKind::Part
-        });
+        let parts = self
+            .parts_of_payment(order)
+            .filter(|(key, part)| part.state == AttemptState::ChargedBack && key.kind() == PaymentKind::Part);
         for key in Vec::from_iter(parts.map(|(key, _)| key)) {
             amount -= self.payments.merge_back(key, paid, amount);
         }
@@ -83,9 +73,7 @@ impl Ledger {
                 let part = self.payments.get(AttemptKey { order, attempt });
                 part.filter(|part| part.current_try() == it)
             });
-            let is_crossed = |it: &Attempt| {
-                refund.amount.is_positive() && (it.is_foreign_refund() || it.is_offset())
-            };
+            let is_crossed = |it: &Attempt| refund.amount.is_positive() && (it.is_foreign_refund() || it.is_offset());
             refund.status != RefundStatus::Unknown
                 || part.is_some_and(|it| self.is_open_claim(order, it) || is_crossed(it))
         });

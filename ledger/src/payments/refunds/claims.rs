@@ -18,11 +18,7 @@ impl Ledger {
             Some(Sale::Cancelled) => Purpose::Cancellation,
             _ => Purpose::Tickets,
         };
-        self.stated(Claim {
-            purpose,
-            places,
-            fee,
-        })
+        self.stated(Claim { purpose, places, fee })
     }
 
     pub(crate) fn stated(&self, claim: Claim) -> Claim {
@@ -35,11 +31,7 @@ impl Ledger {
 
     /// Makes the claim of a refund again if the ledger lacks it. It becomes a debt, so nothing is sent for it: a live refund covers it, and
     /// after a failed one, staff may have paid it in another way.
-    pub(super) fn recover_claim(
-        &mut self,
-        id: OrderId,
-        refund: &ReportedRefund,
-    ) -> Result<(), Rejection> {
+    pub(super) fn recover_claim(&mut self, id: OrderId, refund: &ReportedRefund) -> Result<(), Rejection> {
         let (Some(claim), Some(request)) = (refund.claim, refund.request) else {
             return Ok(());
         };
@@ -48,9 +40,7 @@ impl Ledger {
         if self.parts_of_payment(order).any(|(_, it)| has_request(it)) {
             return Ok(());
         }
-        let failures = refund
-            .call
-            .filter(|_| refund.status == RefundStatus::Failed);
+        let failures = refund.call.filter(|_| refund.status == RefundStatus::Failed);
         let failures = failures.map_or(0, |it| it.failures.saturating_add(1));
         self.make_debt(id, claim, refund.amount, |it| {
             (it.request, it.failures) = (request, failures);
@@ -104,9 +94,7 @@ impl Ledger {
                 }
                 Ok(())
             }
-            Purpose::Goodwill | Purpose::Credit => {
-                self.on_clerks_refund_lost(id, claim.purpose, amount)
-            }
+            Purpose::Goodwill | Purpose::Credit => self.on_clerks_refund_lost(id, claim.purpose, amount),
             Purpose::Unstated | Purpose::Fee => Ok(()),
         }
     }
@@ -121,8 +109,7 @@ impl Ledger {
             };
             if self.paid_online(key.order).is_some_and(is_claim) {
                 self.begin_posting(key.order);
-                self.payments
-                    .change(key, |it| it.enter(AttemptState::Owed, now));
+                self.payments.change(key, |it| it.enter(AttemptState::Owed, now));
                 let mut refunds = self.refunds_of(key.order).into_owned();
                 let is_own = |it: &Refund| it.claim.is_some_and(|it| it.attempt == key.attempt);
                 refunds.retain(|it| it.status != RefundStatus::Unknown || !is_own(it));

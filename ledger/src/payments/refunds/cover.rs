@@ -149,9 +149,7 @@ impl Ledger {
             self.void_refunded_order(paid, self.clock.now)?;
         } else {
             let describe = |it: &mut RefundDetails| it.in_dashboard = true;
-            if self.take_from_payment(paid, own.tickets, AttemptState::Refunded, describe)?
-                > Money::ZERO
-            {
+            if self.take_from_payment(paid, own.tickets, AttemptState::Refunded, describe)? > Money::ZERO {
                 probes::reached(probes::Mark::PartReturnedByPeople);
             }
             if voids && is_paid {
@@ -189,12 +187,7 @@ impl Ledger {
         Ok(())
     }
 
-    fn take_retained(
-        &mut self,
-        id: OrderId,
-        amount: Money,
-        purpose: Purpose,
-    ) -> Result<(), Rejection> {
+    fn take_retained(&mut self, id: OrderId, amount: Money, purpose: Purpose) -> Result<(), Rejection> {
         if let Some(retained) = self.payments.retained_part(id) {
             self.take_from_payment(retained, amount, AttemptState::Refunded, |it| {
                 (it.in_dashboard, it.claim) = (true, Claim::without_tickets(purpose));

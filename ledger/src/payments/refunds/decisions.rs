@@ -68,22 +68,16 @@ impl Ledger {
     }
 
     /// Debts and failed refunds. A claim that only waits for the suspension is new, so nobody can have paid it.
-    fn doubtful_debts<'a>(
-        &'a self,
-        order: &'a Order,
-    ) -> impl Iterator<Item = (AttemptKey, &'a Attempt)> {
+    fn doubtful_debts<'a>(&'a self, order: &'a Order) -> impl Iterator<Item = (AttemptKey, &'a Attempt)> {
         self.parts_of_payment(order).filter(|(_, part)| {
-            let has_failed =
-                AttemptState::UNPAID.contains(&part.state) && part.refund_failures() > 0;
+            let has_failed = AttemptState::UNPAID.contains(&part.state) && part.refund_failures() > 0;
             part.is_online() && (part.state == AttemptState::Owed || has_failed)
         })
     }
 
     /// Handles [`Command::DecideRefund`](crate::Command::DecideRefund).
     pub(crate) fn decide_refund(&mut self, id: OrderId, places: PlaceMask) -> Outcome {
-        let cut = self
-            .open_doubt(id, Doubt::Refund)
-            .ok_or(Rejection::PaymentStale)?;
+        let cut = self.open_doubt(id, Doubt::Refund).ok_or(Rejection::PaymentStale)?;
         let order = self.paid_order(id)?;
         if !places.is_within(order.valid_places()) {
             return Err(Rejection::OrderInvalid);
@@ -97,21 +91,15 @@ impl Ledger {
             places,
             fee: Money::ZERO,
         };
-        self.dry_run_copy([id])
-            .make_debt(id, claim, Money::ZERO, |_| {})?;
+        self.dry_run_copy([id]).make_debt(id, claim, Money::ZERO, |_| {})?;
         self.make_debt(id, claim, Money::ZERO, |_| {})?;
         self.record_suspension(&Doubt::Refund.report(id, Money::ZERO, cut))
     }
 
     /// Handles [`Command::DecideDebt`](crate::Command::DecideDebt).
     pub(crate) fn decide_debt(&mut self, id: OrderId, is_paid: bool, now: Timestamp) -> Outcome {
-        let cut = self
-            .open_doubt(id, Doubt::Debt)
-            .ok_or(Rejection::PaymentStale)?;
-        let debts = Vec::from_iter(
-            self.doubtful_debts(self.paid_order(id)?)
-                .map(|(key, _)| key),
-        );
+        let cut = self.open_doubt(id, Doubt::Debt).ok_or(Rejection::PaymentStale)?;
+        let debts = Vec::from_iter(self.doubtful_debts(self.paid_order(id)?).map(|(key, _)| key));
         self.begin_posting(id);
         for key in debts {
             if is_paid {

@@ -17,6 +17,4 @@ mod types;
 
 pub(super) use cover::Voiding;
 pub use decisions::Doubt;
-pub use types::{
-    Claim, ClaimTry, Purpose, RecordRefunds, Refund, RefundError, RefundStatus, ReportedRefund,
-};
+pub use types::{Claim, ClaimTry, Purpose, RecordRefunds, Refund, RefundError, RefundStatus, ReportedRefund};

@@ -20,8 +20,7 @@ impl Ledger {
     /// Whether [`Command::RecordRefunds`](crate::Command::RecordRefunds) would be anything but stale.
     pub fn lacks_refunds(&self, report: &RecordRefunds) -> bool {
         self.is_being_paid_with(report.order, &report.payment)
-            || self.dry_run_copy([report.order]).record_refunds(report)
-                != Err(Rejection::PaymentStale)
+            || self.dry_run_copy([report.order]).record_refunds(report) != Err(Rejection::PaymentStale)
     }
 
     /// Whether an order's sale is not complete yet, and `payment` may be its payment.
@@ -30,10 +29,8 @@ impl Ledger {
         let unpaid = self.order(order).filter(|it| !it.was_paid());
         let latest = unpaid.and_then(|it| self.payments.get(it.payment_key()));
         latest.is_some_and(|it| {
-            matches!(
-                it.state,
-                Authorizing | AwaitingBuyer | Resuming | Capturing | Captured
-            ) && (it.may_have(payment) || it.reference.is_same_payment(payment))
+            matches!(it.state, Authorizing | AwaitingBuyer | Resuming | Capturing | Captured)
+                && (it.may_have(payment) || it.reference.is_same_payment(payment))
         })
     }
 
@@ -63,22 +60,11 @@ impl Ledger {
             Voiding::Never
         };
         self.balance_refunds(id, &report.carried, voiding);
-        let undated = |it: &Refund| {
-            (
-                it.id.clone(),
-                it.amount,
-                it.status,
-                it.repetitions,
-                it.claim,
-            )
-        };
+        let undated = |it: &Refund| (it.id.clone(), it.amount, it.status, it.repetitions, it.claim);
         let is_same = |it: &[Refund]| it.iter().map(undated).eq(opening.iter().map(undated));
         // A complete report that only confirms old data can be read again at any time, and must not bring its event back from the archive.
         // A failure that the ledger has not counted is stored, because an older report about that refund can still arrive.
-        let failed = report
-            .refunds
-            .iter()
-            .filter(|it| it.status == RefundStatus::Failed);
+        let failed = report.refunds.iter().filter(|it| it.status == RefundStatus::Failed);
         let has_counted_failures = failed.count() <= self.refund_failures(id) as usize;
         let confirms = report.is_complete && stored.is_none() && has_counted_failures;
         let adds_nothing = is_same(&self.refunds_of(id)) || confirms;
@@ -101,10 +87,7 @@ impl Ledger {
         if !self.was_paid_with(id, &report.payment) || self.paid_online(id).is_none() {
             return Err(Rejection::PaymentStale);
         }
-        if refunds
-            .iter()
-            .any(|it| it.id.len() > PROVIDER_REFERENCE_BYTES_MAX)
-        {
+        if refunds.iter().any(|it| it.id.len() > PROVIDER_REFERENCE_BYTES_MAX) {
             return Err(Rejection::TextTooLong);
         }
         if refunds.iter().any(|it| it.amount > REFUND_AMOUNT_MAX) {
@@ -144,9 +127,8 @@ impl Ledger {
         let claim = reported.call.filter(|it| self.fits(order, *it, reported));
         if reported.status != RefundStatus::Unknown && reported.call.is_some() {
             // People can copy the call's reference into a refund of another amount.
-            let is_answer = |it: &Refund| {
-                it.claim == reported.call && (claim.is_some() || it.amount == reported.amount)
-            };
+            let is_answer =
+                |it: &Refund| it.claim == reported.call && (claim.is_some() || it.amount == reported.amount);
             refunds.retain(|it| it.status != RefundStatus::Unknown || !is_answer(it));
         }
         let is_same = |it: &Refund| match reported.status {
@@ -159,9 +141,7 @@ impl Ledger {
                 if (reported.repetitions, reported.status) > (known.repetitions, known.status) {
                     (known.repetitions, known.status) = (reported.repetitions, reported.status);
                     known.amount = reported.amount;
-                } else if (reported.repetitions, reported.status)
-                    == (known.repetitions, known.status)
-                {
+                } else if (reported.repetitions, reported.status) == (known.repetitions, known.status) {
                     // A refund without a webhook counts as made in full, until the webhook states less.
                     known.amount = known.amount.min(reported.amount);
                 }
@@ -171,13 +151,8 @@ impl Ledger {
             }
             None if reported.status == RefundStatus::Unknown && claim.is_none() => return,
             None => {
-                let mut counted = reported
-                    .amount
-                    .saturating_times(u8::from(reported.is_counted));
-                for sum in refunds
-                    .iter_mut()
-                    .filter(|it| it.id.is_empty() && it.status.is_live())
-                {
+                let mut counted = reported.amount.saturating_times(u8::from(reported.is_counted));
+                for sum in refunds.iter_mut().filter(|it| it.id.is_empty() && it.status.is_live()) {
                     let part = sum.amount.min(counted);
                     (sum.amount, counted) = (sum.amount - part, counted - part);
                 }
@@ -231,10 +206,7 @@ impl Ledger {
         use AttemptState::{Owed, RefundAccepted, Refunded, Refunding};
         let (attempt, now) = (claim.attempt, self.clock.now);
         let key = AttemptKey { order, attempt };
-        let part = self
-            .payments
-            .get(key)
-            .filter(|it| it.current_try() == claim);
+        let part = self.payments.get(key).filter(|it| it.current_try() == claim);
         let Some(part) = part.filter(|it| !it.is_foreign_refund() && !it.is_paid_by_hand()) else {
             return Ok(());
         };
@@ -268,8 +240,7 @@ impl Ledger {
                 }
             }
             RefundStatus::Failed => {
-                let is_debt =
-                    state == Owed || reported.failure.as_ref().is_none_or(|it| it.is_final);
+                let is_debt = state == Owed || reported.failure.as_ref().is_none_or(|it| it.is_final);
                 self.refund_failed(key, reason, now)?;
                 if is_debt && self.owe_failed_refund(key, now) {
                     self.on_refund_failed(order);
@@ -305,16 +276,16 @@ impl Ledger {
     fn unbind_claims_without_refund(&mut self, id: OrderId) {
         let (refunds, now) = (self.refunds_of(id).into_owned(), self.clock.now);
         let parts = self.paid_online(id).map(|it| self.parts_of_payment(it));
-        let parts = parts.into_iter().flatten().filter(|(_, it)| {
-            it.amount.is_positive() && it.is_paid_by_own_refund() && !it.has_live_refund(&refunds)
-        });
+        let parts = parts
+            .into_iter()
+            .flatten()
+            .filter(|(_, it)| it.amount.is_positive() && it.is_paid_by_own_refund() && !it.has_live_refund(&refunds));
         for key in Vec::from_iter(parts.map(|(key, _)| key)) {
             self.payments.change(key, |part| {
                 if part.state != AttemptState::Refunded {
                     part.enter(AttemptState::Refunded, now);
                 }
-                part.rare
-                    .change_refund(|it| it.paid_by = Some(Account::Provider));
+                part.rare.change_refund(|it| it.paid_by = Some(Account::Provider));
             });
             self.refund_ended(key);
         }

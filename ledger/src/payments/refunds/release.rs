@@ -80,11 +80,7 @@ impl Ledger {
 
     /// Gives back as much as the open claims need, and returns that amount. Goodwill is due on top of the refunds that were known when it
     /// was granted, so it takes only later ones.
-    pub(super) fn release_for_claims(
-        &mut self,
-        id: OrderId,
-        carried: &[CarriedMoney],
-    ) -> Result<Money, Rejection> {
+    pub(super) fn release_for_claims(&mut self, id: OrderId, carried: &[CarriedMoney]) -> Result<Money, Rejection> {
         let parts = self.parts_of_payment(self.paid_order(id)?);
         let open = parts.filter(|(_, it)| self.is_open_claim(id, it) && it.office_way().is_none());
         let open = Vec::from_iter(open.map(|(_, it)| (it.number, it.is_goodwill(), it.amount)));
@@ -92,11 +88,7 @@ impl Ledger {
             return Ok(Money::ZERO);
         }
         self.release(id, |covered, number| match covered {
-            Covered::Exchange(new)
-                if !carried.iter().any(|it| it.order == new && it.has_advance) =>
-            {
-                Money::ZERO
-            }
+            Covered::Exchange(new) if !carried.iter().any(|it| it.order == new && it.has_advance) => Money::ZERO,
             _ => {
                 let claims = open.iter();
                 let due = claims.filter(|(claim, is_goodwill, _)| !is_goodwill || *claim < number);
@@ -106,11 +98,7 @@ impl Ledger {
     }
 
     /// Returns the amount that was given back. `wanted` limits that total, for each covered part with its number.
-    fn release(
-        &mut self,
-        id: OrderId,
-        wanted: impl Fn(Covered, u8) -> Money,
-    ) -> Result<Money, Rejection> {
+    fn release(&mut self, id: OrderId, wanted: impl Fn(Covered, u8) -> Money) -> Result<Money, Rejection> {
         let order = self.paid_order(id)?;
         let parts = self.parts_of_payment(order);
         let parts = parts.filter_map(|(key, part)| Some((self.covered_by(order, part)?, key)));
@@ -143,17 +131,13 @@ impl Ledger {
     fn covered_by(&self, order: &Order, part: &Attempt) -> Option<Covered> {
         let details = part.rare.refund().filter(|_| part.amount.is_positive())?;
         match (part.state, details.in_dashboard) {
-            (AttemptState::Refunded, true) if details.claim.purpose == Purpose::Fee => {
-                Some(Covered::Retained)
-            }
+            (AttemptState::Refunded, true) if details.claim.purpose == Purpose::Fee => Some(Covered::Retained),
             // Withdrawn credit does not come back, so its money becomes a debt.
             (AttemptState::Refunded, true) if details.claim.purpose == Purpose::Credit => None,
             (AttemptState::ReturnedOtherwise, true) => Some(Covered::PaidOut),
             (AttemptState::Refunded, true) => Some(Covered::Tickets),
             (AttemptState::Refunded, false) if details.paid_by == self.dashboard_payer(order) => {
-                let link = order
-                    .later_exchanges()
-                    .find(|it| it.places == details.seats);
+                let link = order.later_exchanges().find(|it| it.places == details.seats);
                 link.map(|it| Covered::Exchange(it.order))
             }
             _ => None,

@@ -26,9 +26,7 @@ impl Attempt {
 
     pub(super) fn has_live_refund(&self, refunds: &[Refund]) -> bool {
         let own = Some(self.current_try());
-        refunds
-            .iter()
-            .any(|it| it.claim == own && it.status.is_live())
+        refunds.iter().any(|it| it.claim == own && it.status.is_live())
     }
 }
 
@@ -103,8 +101,7 @@ impl Ledger {
     pub(crate) fn is_open_claim(&self, order: OrderId, part: &Attempt) -> bool {
         match part.state {
             AttemptState::Refunding => {
-                self.version >= version::REFUND_FACTS
-                    && !part.has_live_refund(&self.refunds_of(order))
+                self.version >= version::REFUND_FACTS && !part.has_live_refund(&self.refunds_of(order))
             }
             state => AttemptState::UNPAID.contains(&state),
         }
@@ -133,11 +130,7 @@ impl Ledger {
             let is_covered = !self.is_open_claim(order, claim) || claim.amount < call.amount;
             (call.status == RefundStatus::Unknown && is_covered).then_some(claim.since)
         };
-        self.refunds
-            .get(&order)?
-            .iter()
-            .filter_map(crossed_at)
-            .max()
+        self.refunds.get(&order)?.iter().filter_map(crossed_at).max()
     }
 
     /// What the provider has returned of an order's money, or is returning. For the new order of an exchange, it is the share of the old
@@ -150,11 +143,8 @@ impl Ledger {
         let refunds = self.refunds_of(id);
         let live = refunds.iter().filter(|it| it.status.is_live());
         let parts = self.parts_of_payment(order).map(|(_, part)| part);
-        let without_id =
-            parts.filter(|it| it.is_paid_by_own_refund() && !it.has_live_refund(&refunds));
-        let amounts = live
-            .map(|it| it.amount)
-            .chain(without_id.map(|it| it.amount));
+        let without_id = parts.filter(|it| it.is_paid_by_own_refund() && !it.has_live_refund(&refunds));
+        let amounts = live.map(|it| it.amount).chain(without_id.map(|it| it.amount));
         amounts.fold(Money::ZERO, Money::saturating_add)
     }
 

@@ -38,12 +38,7 @@ fn camt(version: u8) -> String {
     let credit = "<CdtDbtInd>CRDT</CdtDbtInd>";
     let reversal = "<CdtDbtInd>DBIT</CdtDbtInd><RvslInd>true</RvslInd>";
     let entries = [
-        entry(
-            "1250.5",
-            credit,
-            status[0],
-            &[("1200", "one"), ("50.50", "two")],
-        ),
+        entry("1250.5", credit, status[0], &[("1200", "one"), ("50.50", "two")]),
         entry("9.00", credit, status[1], &[("9.00", "pending")]),
         entry("50.50", reversal, status[0], &[("50.50", "two")]),
         entry("29.00", credit, status[0], &[("10", "a"), ("20", "b")]),
@@ -59,8 +54,7 @@ fn zipped(files: &[&[u8]]) -> Vec<u8> {
     let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
     for (number, file) in files.iter().enumerate() {
         let options = zip::write::SimpleFileOptions::default();
-        zip.start_file(number.to_string(), options)
-            .expect("a new name");
+        zip.start_file(number.to_string(), options).expect("a new name");
         zip.write_all(file).expect("memory");
     }
     zip.finish().expect("memory").into_inner()
@@ -98,15 +92,9 @@ fn lines(file: &[u8]) -> (Vec<String>, usize) {
         assert!(is_of(OWN) && (!is_of(PAYER) || statement.entries.is_empty()));
         pending += statement.pending;
         for it in statement.entries {
-            assert_eq!(
-                (it.date.to_string(), &*it.currency),
-                ("2027-03-12".into(), "EUR")
-            );
+            assert_eq!((it.date.to_string(), &*it.currency), ("2027-03-12".into(), "EUR"));
             assert_eq!(it.iban, Iban::parse(PAYER).filter(|_| !it.name.is_empty()));
-            let (cents, mark) = (
-                it.amount.0 / 1_000,
-                if it.is_reversal { " reversal" } else { "" },
-            );
+            let (cents, mark) = (it.amount.0 / 1_000, if it.is_reversal { " reversal" } else { "" });
             lines.push(format!("{cents} {}: {}{mark}", it.name, it.text));
         }
     }
@@ -127,9 +115,8 @@ fn all_forms_of_a_statement_are_read() {
     }
     let both = zipped(&[camt(2).as_bytes(), b"%PDF-1.7", camt(8).as_bytes()]);
     assert_eq!(lines(&both), ([expected.clone(), expected].concat(), 2));
-    let unsigned = format!(
-        "Account,Date,D/C,Amount,Memo\n532013000,12.03.2027,DEBIT,€5,a\n{OWN},12.03.2027,C,€6,debit"
-    );
+    let unsigned =
+        format!("Account,Date,D/C,Amount,Memo\n532013000,12.03.2027,DEBIT,€5,a\n{OWN},12.03.2027,C,€6,debit");
     assert_eq!(lines(unsigned.as_bytes()).0, ["-500 : a", "600 : debit"]);
     let sibling = read_statements(
         unsigned
@@ -137,12 +124,7 @@ fn all_forms_of_a_statement_are_read() {
             .as_bytes(),
     );
     let own = Iban::parse(OWN).expect("an IBAN");
-    assert!(
-        !sibling
-            .expect("a table")
-            .iter()
-            .all(|it| it.can_be_of(&own))
-    );
+    assert!(!sibling.expect("a table").iter().all(|it| it.can_be_of(&own)));
     for table in tables() {
         let expected = ["120000 Müller: one", "-5050 Müller: two"].map(String::from);
         assert_eq!(lines(&table), (expected.to_vec(), 1));
@@ -158,14 +140,8 @@ fn doubtful_files_are_refused_with_their_cause() {
         (declared.into(), "document type"),
         (xml.replace("&amp;", "&a;").into(), "entity"),
         (xml.replace("</Document>", "").into(), "incomplete"),
-        (
-            xml.replace("BkToCstmrStmt", "BkToCstmrAcctRpt").into(),
-            "no CAMT.053",
-        ),
-        (
-            xml.replace("1250.5", "1250,5").into(),
-            "entry 1: `1250,5 CRDT`",
-        ),
+        (xml.replace("BkToCstmrStmt", "BkToCstmrAcctRpt").into(), "no CAMT.053"),
+        (xml.replace("1250.5", "1250,5").into(), "entry 1: `1250,5 CRDT`"),
         ("<a>".repeat(1_000).into(), "nested"),
         (zipped(&[&vec![b' '; 8 << 20]]), "bytes after unpacking"),
         (b"Date;Amount\n12.03.2027;1,00".into(), "no line names"),
@@ -186,18 +162,10 @@ fn doubtful_files_are_refused_with_their_cause() {
 
 #[test]
 fn changed_statements_are_refused_or_read() {
-    let mut valid = vec![
-        camt(2).into(),
-        camt(8).into(),
-        zipped(&[camt(8).as_bytes()]),
-    ];
+    let mut valid = vec![camt(2).into(), camt(8).into(), zipped(&[camt(8).as_bytes()])];
     valid.extend(tables());
     test_changes::try_changed("statements", &valid, |file| {
-        for entry in read_statements(&file)
-            .into_iter()
-            .flatten()
-            .flat_map(|it| it.entries)
-        {
+        for entry in read_statements(&file).into_iter().flatten().flat_map(|it| it.entries) {
             assert!(entry.amount.0.unsigned_abs() < 10u64.pow(18));
             assert!(!entry.text.contains(char::is_control));
         }

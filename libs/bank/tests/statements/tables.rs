@@ -98,24 +98,15 @@ fn references_are_found_in_every_cell_without_a_mapping() {
 #[test]
 fn unknown_values_stop_the_reading_until_the_mapping_has_them() {
     let own = Iban::parse(OWN).expect("an IBAN");
-    let text = "When;Kind;Sum;Why;Step\n12.03.2027;2;1200,00;REF;9\n12.03.2027;1;50,50;Rent;9\n12.03.2027;2;7,00;Gift;0";
-    let (tables, list) = (
-        open(text),
-        "1:date,2:direction,3:amount,4:reference,5:status",
-    );
+    let text =
+        "When;Kind;Sum;Why;Step\n12.03.2027;2;1200,00;REF;9\n12.03.2027;1;50,50;Rent;9\n12.03.2027;2;7,00;Gift;0";
+    let (tables, list) = (open(text), "1:date,2:direction,3:amount,4:reference,5:status");
     let mut mapping = Mapping::default();
-    let error = |mapping: &Mapping| {
-        tables
-            .read(reading(&own, Some(mapping)))
-            .expect_err("a refusal")
-    };
+    let error = |mapping: &Mapping| tables.read(reading(&own, Some(mapping))).expect_err("a refusal");
     assert_eq!(error(&mapping), StatementError::MappingIncomplete);
     mapping.columns = Mapping::parse_columns(list).expect("a list");
     assert_eq!(mapping.column_list(), list);
-    assert_eq!(
-        error(&mapping).to_string(),
-        "line 2: `9` is no valid status"
-    );
+    assert_eq!(error(&mapping).to_string(), "line 2: `9` is no valid status");
     mapping.statuses = [("9".into(), true), ("0".into(), false)].into();
     mapping.directions = [("2".into(), false)].into();
     assert!(error(&mapping).to_string().starts_with("line 3: `1`"));
@@ -151,10 +142,7 @@ fn a_declined_line_is_not_booked_because_the_column_of_its_status_is_unused() {
         ..Reading::default()
     };
     let error = tables.read(stored).expect_err("a refusal").to_string();
-    assert_eq!(
-        error,
-        "line 4: `Declined` is no valid status of a booked line"
-    );
+    assert_eq!(error, "line 4: `Declined` is no valid status of a booked line");
     let second = mapping(&format!("{without},4:status"));
     assert_read(&tables, Some(&second), text);
 }
@@ -163,10 +151,7 @@ fn a_declined_line_is_not_booked_because_the_column_of_its_status_is_unused() {
 fn two_unknown_letters_are_proposed_as_the_direction() {
     let tables = open("When;Sum;Sign;Why\n12.03.2027;1200,00;Π;REF\n12.03.2027;50,50;Χ;Rent");
     let proposal = tables.overview(Reading::default()).mapping;
-    assert_eq!(
-        proposal.column_list(),
-        "1:date,2:amount,3:direction,4:reference"
-    );
+    assert_eq!(proposal.column_list(), "1:date,2:amount,3:direction,4:reference");
 }
 
 #[test]
@@ -186,9 +171,7 @@ fn a_mapping_that_was_confirmed_without_a_debit_stops_at_the_first_one() {
         ("1", "2"),
     ] {
         let sum = if credit == "0" { "0" } else { "50,50" };
-        let first = open(&format!(
-            "When;Kind;Sum;Why\n12.03.2027;{credit};1200,00;REF"
-        ));
+        let first = open(&format!("When;Kind;Sum;Why\n12.03.2027;{credit};1200,00;REF"));
         let later = open(&format!("When;Kind;Sum;Why\n12.03.2027;{debit};{sum};Rent"));
         let mut mapping = Mapping {
             columns: Mapping::parse_columns("1:date,3:amount,4:reference").expect("a list"),
@@ -200,11 +183,7 @@ fn a_mapping_that_was_confirmed_without_a_debit_stops_at_the_first_one() {
             ..reading(&own, Some(&mapping))
         };
         assert!(first.read(stored).is_ok(), "{credit}");
-        assert_eq!(
-            later.read(stored),
-            Err(StatementError::Unconfirmed),
-            "{debit}"
-        );
+        assert_eq!(later.read(stored), Err(StatementError::Unconfirmed), "{debit}");
     }
 }
 
@@ -278,9 +257,7 @@ fn a_marked_debit_is_not_money_in_because_its_column_is_unused() {
 #[test]
 fn ids_and_free_text_do_not_stop_a_confirmed_table_and_a_new_label_is_shown() {
     let table = |day: u8, last: &str| {
-        let line = |it: u8| {
-            format!("{day}.03.2027;Bejövő utalás;7,00;REF;TX-{day}000{it};Ada {day} {it}\n")
-        };
+        let line = |it: u8| format!("{day}.03.2027;Bejövő utalás;7,00;REF;TX-{day}000{it};Ada {day} {it}\n");
         let lines: String = (0..9).map(line).collect();
         open(&format!("When;Kind;Sum;Why;Id;Who\n{lines}{last}"))
     };

@@ -16,15 +16,8 @@ const ONLY: &str = "A";
 
 /// The categories that chairs have: first the `defined` ones, then others in the order of the chairs. Each chair gets the name of
 /// its category as the first one has spelled it.
-pub(super) fn of(
-    defined: &[String],
-    chairs: &mut [Placed],
-    notes: &mut Vec<Cause>,
-) -> Vec<Category> {
-    let without = chairs
-        .iter()
-        .filter(|chair| chair.category.is_empty())
-        .count();
+pub(super) fn of(defined: &[String], chairs: &mut [Placed], notes: &mut Vec<Cause>) -> Vec<Category> {
+    let without = chairs.iter().filter(|chair| chair.category.is_empty()).count();
     let missing: Rc<str> = match defined {
         _ if without < chairs.len() => OTHERS.into(),
         [] => ONLY.into(),

@@ -106,8 +106,7 @@ impl Drawing {
         let found = stage::find(&self, &seats, options.stage);
         let frame = self.frame(seats);
         let size = Point::rounded(frame.width() + 2.0 * MARGIN, frame.height() + 2.0 * MARGIN);
-        let place =
-            |(x, y): (f64, f64)| Point::rounded(x - frame.left + MARGIN, y - frame.top + MARGIN);
+        let place = |(x, y): (f64, f64)| Point::rounded(x - frame.left + MARGIN, y - frame.top + MARGIN);
         let inside = |at: (f64, f64)| {
             let at = place(at);
             Point::new(at.x.clamp(0, size.x), at.y.clamp(0, size.y))
@@ -181,9 +180,7 @@ impl Drawing {
             Positions::Drawn => spacing::scale(&self.chairs),
         };
         let resize = |(x, y): &mut (f64, f64)| (*x, *y) = (*x * scale, *y * scale);
-        self.chairs
-            .iter_mut()
-            .for_each(|chair| resize(&mut chair.at));
+        self.chairs.iter_mut().for_each(|chair| resize(&mut chair.at));
         for shape in &mut self.shapes {
             resize(&mut shape.at);
             shape.outline.iter_mut().for_each(resize);
@@ -198,23 +195,14 @@ impl Drawing {
             .shapes
             .iter()
             .flat_map(|shape| shape.outline.iter().chain([&shape.at]));
-        let kept = points.map(|(x, y)| {
-            (
-                x.clamp(near.left, near.right),
-                y.clamp(near.top, near.bottom),
-            )
-        });
+        let kept = points.map(|(x, y)| (x.clamp(near.left, near.right), y.clamp(near.top, near.bottom)));
         Frame::round(kept.chain([(seats.left, seats.top), (seats.right, seats.bottom)]))
     }
 
     fn marks(&mut self, stage: &Stage, place: impl Fn((f64, f64)) -> Point) -> Vec<Mark> {
         let mut marks = Vec::new();
         for (number, shape) in self.shapes.iter().enumerate() {
-            let label = shape
-                .label
-                .as_deref()
-                .map(clean)
-                .filter(|label| !label.is_empty());
+            let label = shape.label.as_deref().map(clean).filter(|label| !label.is_empty());
             let label = label.map(|label| label.chars().take(NAME_CHARS_MAX).collect::<String>());
             let step = shape.outline.len().div_ceil(CORNERS).max(1);
             let outline: Vec<Point> = shape
@@ -235,11 +223,7 @@ impl Drawing {
                 kind,
                 label,
                 at: (kind == MarkKind::Text).then(|| place(shape.at)),
-                outline: if kind == MarkKind::Text {
-                    Vec::new()
-                } else {
-                    outline
-                },
+                outline: if kind == MarkKind::Text { Vec::new() } else { outline },
             });
         }
         if marks.len() >= MARKS_MAX {
@@ -285,10 +269,7 @@ impl Frame {
     }
 
     pub(super) fn middle(&self) -> (f64, f64) {
-        (
-            (self.left + self.right) / 2.0,
-            (self.top + self.bottom) / 2.0,
-        )
+        ((self.left + self.right) / 2.0, (self.top + self.bottom) / 2.0)
     }
 
     pub(super) fn contains(&self, (x, y): (f64, f64)) -> bool {

@@ -44,8 +44,7 @@ fn is_invisible(letter: char) -> bool {
 pub fn label(text: &str) -> Cow<'_, str> {
     let text = clean(text);
     let whole = text.split_once(['.', ',']).filter(|(whole, fraction)| {
-        let are_digits =
-            |digits: &str| !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
+        let are_digits = |digits: &str| !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
         are_digits(whole) && are_digits(fraction) && fraction.bytes().all(|byte| byte == b'0')
     });
     match whole.map(|(whole, _)| whole.len()) {
@@ -91,16 +90,9 @@ impl Names {
 pub fn words(text: &str) -> Vec<String> {
     let accents = '\u{300}'..='\u{36f}';
     let lower = text.chars().flat_map(char::to_lowercase);
-    let plain: String = lower
-        .nfd()
-        .filter(|letter| !accents.contains(letter))
-        .nfc()
-        .collect();
+    let plain: String = lower.nfd().filter(|letter| !accents.contains(letter)).nfc().collect();
     let words = plain.split(|letter: char| !letter.is_alphanumeric() && !is_combining_mark(letter));
-    words
-        .filter(|word| !word.is_empty())
-        .map(str::to_owned)
-        .collect()
+    words.filter(|word| !word.is_empty()).map(str::to_owned).collect()
 }
 
 /// Words of a name such as `rowSeat`, as programs write them.
@@ -108,9 +100,7 @@ pub(super) fn divided(name: &str) -> String {
     let mut text = String::with_capacity(name.len() + 4);
     let mut before = ' ';
     for letter in name.chars() {
-        if before.is_lowercase() && letter.is_uppercase()
-            || before.is_ascii_digit() && letter.is_alphabetic()
-        {
+        if before.is_lowercase() && letter.is_uppercase() || before.is_ascii_digit() && letter.is_alphabetic() {
             text.push(' ');
         }
         text.push(letter);
@@ -147,9 +137,7 @@ pub(super) fn rank(label: &str) -> Rank {
     let is_digit = |letter: char| letter.is_ascii_digit();
     let start = label.find(is_digit).unwrap_or(label.len());
     let digits = &label[start..];
-    let end = digits
-        .find(|letter| !is_digit(letter))
-        .unwrap_or(digits.len());
+    let end = digits.find(|letter| !is_digit(letter)).unwrap_or(digits.len());
     Rank {
         kind: label[..start].to_owned(),
         value: digits[..end].parse().unwrap_or(u64::MAX),

@@ -68,10 +68,7 @@ fn sorted_rows(block: &mut [Placed]) -> Vec<Range<usize>> {
     let mut start = 0;
     while start < block.len() {
         let label = block[start].row.clone();
-        let length = block[start..]
-            .iter()
-            .take_while(|chair| chair.row == label)
-            .count();
+        let length = block[start..].iter().take_while(|chair| chair.row == label).count();
         let row = &mut block[start..start + length];
         if !is_walk(row) {
             sort_naturally(row, |chair| &chair.number);
@@ -85,11 +82,7 @@ fn sorted_rows(block: &mut [Placed]) -> Vec<Range<usize>> {
 /// Whether numbers follow each other as on a walk along the row, also where odd ones are on the left and even ones on the right.
 fn is_walk(row: &[Placed]) -> bool {
     let numbers: Option<Vec<i64>> = row.iter().map(|chair| chair.number.parse().ok()).collect();
-    numbers.is_some_and(|numbers| {
-        numbers
-            .windows(2)
-            .all(|pair| (pair[1] - pair[0]).abs() <= 2)
-    })
+    numbers.is_some_and(|numbers| numbers.windows(2).all(|pair| (pair[1] - pair[0]).abs() <= 2))
 }
 
 /// Whether numbers fall and then rise, or the other way round.
@@ -120,10 +113,7 @@ fn step(a: &Placed, b: &Placed) -> Option<u64> {
 
 /// Places a row round the middle, and returns its width.
 fn place_row(row: &mut [Placed], depth: u32, usual: u64) -> f64 {
-    let steps: Vec<Option<u64>> = row
-        .windows(2)
-        .map(|pair| step(&pair[0], &pair[1]))
-        .collect();
+    let steps: Vec<Option<u64>> = row.windows(2).map(|pair| step(&pair[0], &pair[1])).collect();
     // A row can have odd numbers only, or on one side, beside rows that have all.
     let first = steps.first().copied().flatten();
     let own = if turns(row) {

@@ -137,11 +137,9 @@ impl Draft {
             Format::Svg => svg::read(text)?,
         };
         let mut draft = of(drawing.chart(options)?);
-        let note = source
-            .guessed_encoding()
-            .map(|guess| Cause::EncodingGuessed {
-                encoding: guess.0.to_owned(),
-            });
+        let note = source.guessed_encoding().map(|guess| Cause::EncodingGuessed {
+            encoding: guess.0.to_owned(),
+        });
         draft.notes.splice(0..0, note);
         Ok(draft)
     }

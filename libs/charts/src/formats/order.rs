@@ -10,15 +10,10 @@ pub(super) fn sort_rows(chart: &mut Chart) {
     let focus = chart.focus;
     let to_middle = |row: &Row| {
         let ends = row.at.first().zip(row.at.last());
-        ends.map_or(0, |(first, last)| {
-            first.middle(*last).distance(focus).round() as i64
-        })
+        ends.map_or(0, |(first, last)| first.middle(*last).distance(focus).round() as i64)
     };
     let to_nearest = |row: &Row| {
-        let distances = row
-            .at
-            .iter()
-            .map(|at: &Point| at.distance(focus).round() as i64);
+        let distances = row.at.iter().map(|at: &Point| at.distance(focus).round() as i64);
         distances.min().unwrap_or_default()
     };
     for block in &mut chart.blocks {

@@ -115,11 +115,7 @@ pub(super) fn read(json: &str) -> Result<Drawing, Faults> {
     })?;
     let mut drawing = Drawing {
         name: plan.name.unwrap_or_default(),
-        categories: plan
-            .categories
-            .into_iter()
-            .map(|category| category.name)
-            .collect(),
+        categories: plan.categories.into_iter().map(|category| category.name).collect(),
         ..Drawing::default()
     };
     let mut names = Names::default();
@@ -139,11 +135,9 @@ pub(super) fn read(json: &str) -> Result<Drawing, Faults> {
         for chair in chairs {
             drawing.add(chair)?;
         }
-        drawing.shapes.extend(
-            zone.areas
-                .iter()
-                .filter_map(|area| shape(zone.position, area)),
-        );
+        drawing
+            .shapes
+            .extend(zone.areas.iter().filter_map(|area| shape(zone.position, area)));
     }
     Ok(drawing)
 }
@@ -176,9 +170,7 @@ fn chairs(zone: &Zone, block: &Rc<str>, with_labels: bool) -> Result<Vec<Placed>
 
 fn are_unique(chairs: &[Placed]) -> bool {
     let mut known = HashSet::with_capacity(chairs.len());
-    chairs
-        .iter()
-        .all(|chair| known.insert((&chair.row, &chair.number)))
+    chairs.iter().all(|chair| known.insert((&chair.row, &chair.number)))
 }
 
 /// What people read: the label, in which `%s` stands for the number, without a word for row or seat.
@@ -203,21 +195,15 @@ fn shape(zone: Position, area: &Area) -> Option<Shape> {
         (zone.x + area.position.x + x, zone.y + area.position.y + y)
     };
     let round = |width: f64, height: f64| {
-        let angles =
-            (0..ROUND).map(|corner| f64::from(corner) * std::f64::consts::TAU / f64::from(ROUND));
+        let angles = (0..ROUND).map(|corner| f64::from(corner) * std::f64::consts::TAU / f64::from(ROUND));
         angles
             .map(|angle| (width * libm::cos(angle), height * libm::sin(angle)))
             .collect()
     };
     let corners: Vec<(f64, f64)> = match area {
         Area {
-            polygon: Some(polygon),
-            ..
-        } => polygon
-            .points
-            .iter()
-            .map(|point| (point.x, point.y))
-            .collect(),
+            polygon: Some(polygon), ..
+        } => polygon.points.iter().map(|point| (point.x, point.y)).collect(),
         Area {
             rectangle: Some(Rectangle { width, height }),
             ..

@@ -10,9 +10,7 @@ use crate::{Cause, Counted, Fault, Point};
 
 /// Blocks with their rows, in the order in which they first appear.
 pub(super) fn blocks(chairs: &[Placed], categories: &[Category]) -> Result<Vec<Block>, Fault> {
-    let keys = categories
-        .iter()
-        .map(|category| (&*category.name, &*category.key));
+    let keys = categories.iter().map(|category| (&*category.name, &*category.key));
     let keys: HashMap<&str, &str> = keys.collect();
     let mut blocks: Vec<Block> = Vec::new();
     let mut rows: Vec<(usize, &str, Vec<&Placed>)> = Vec::new();
@@ -36,9 +34,9 @@ pub(super) fn blocks(chairs: &[Placed], categories: &[Category]) -> Result<Vec<B
         at_most(Counted::Rows, rows.len(), ROWS_MAX)?;
     }
     for (block, label, chairs) in rows {
-        let noted = chairs.iter().filter_map(|chair| {
-            Some((chair.number.clone(), SeatNote::clone(chair.note.as_ref()?)))
-        });
+        let noted = chairs
+            .iter()
+            .filter_map(|chair| Some((chair.number.clone(), SeatNote::clone(chair.note.as_ref()?))));
         let key = |chair: &&Placed| keys.get(&*chair.category).map_or("", |key| key).to_owned();
         blocks[block].rows.push(Row {
             label: label.to_owned(),
@@ -94,9 +92,7 @@ fn runs(categories: impl Iterator<Item = String>) -> Categories {
 
 /// Names of features, separated by spaces, commas or semicolons.
 pub(super) fn features(text: &str) -> Result<Vec<Feature>, Fault> {
-    let names = text
-        .split([' ', ',', ';', '|'])
-        .filter(|name| !name.is_empty());
+    let names = text.split([' ', ',', ';', '|']).filter(|name| !name.is_empty());
     let feature = |name: &str| {
         let known = Feature::ALL.map(Feature::name).join(", ");
         let unknown = || {

@@ -34,9 +34,7 @@ pub(super) fn scale(chairs: &[Placed]) -> f64 {
     let Some(usual) = distances.get(distances.len() / 2) else {
         return 1.0;
     };
-    let closest = distances
-        .iter()
-        .find(|distance| **distance >= DRAWN_TWICE * usual);
+    let closest = distances.iter().find(|distance| **distance >= DRAWN_TWICE * usual);
     (PITCH / usual).max(CLOSEST / closest.unwrap_or(usual))
 }
 

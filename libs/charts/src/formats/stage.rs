@@ -68,9 +68,9 @@ const STAGE: &[&str] = &[
 ];
 /// What stands beside a stage, or has its name from it.
 const BESIDE: &[&str] = &[
-    "door", "entrance", "exit", "bar", "left", "right", "side", "back", "behind", "access",
-    "stairs", "seats", "view", "eingang", "ausgang", "aufgang", "treppe", "links", "rechts",
-    "hinter", "seite", "entree", "sortie", "entrada", "salida", "ingresso", "uscita", "puerta",
+    "door", "entrance", "exit", "bar", "left", "right", "side", "back", "behind", "access", "stairs", "seats", "view",
+    "eingang", "ausgang", "aufgang", "treppe", "links", "rechts", "hinter", "seite", "entree", "sortie", "entrada",
+    "salida", "ingresso", "uscita", "puerta",
 ];
 /// Chairs that are compared with each outline.
 const SAMPLES: usize = 1_000;
@@ -158,11 +158,7 @@ pub(super) struct Stage {
 impl Stage {
     /// What to tell people who know the hall.
     pub(super) fn note(&self, shapes: &[Shape]) -> Option<Cause> {
-        let side = if self.is_amid {
-            "middle"
-        } else {
-            self.side.name()
-        };
+        let side = if self.is_amid { "middle" } else { self.side.name() };
         let side = side.to_owned();
         match self.source {
             Source::Known | Source::Promised => None,
@@ -187,11 +183,7 @@ pub(super) fn label_outlines(shapes: &mut Vec<Shape>, chairs: &[Placed]) {
     let step = chairs.len().div_ceil(SAMPLES).max(1);
     let samples: Vec<(f64, f64)> = chairs.iter().step_by(step).map(|chair| chair.at).collect();
     shapes.retain(|shape| {
-        let is_round_chairs = || {
-            samples
-                .iter()
-                .any(|chair| is_inside(*chair, &shape.outline))
-        };
+        let is_round_chairs = || samples.iter().any(|chair| is_inside(*chair, &shape.outline));
         shape.outline.len() < 3 || !is_round_chairs()
     });
     let (texts, mut outlines): (Vec<Shape>, Vec<Shape>) = std::mem::take(shapes)
@@ -202,9 +194,8 @@ pub(super) fn label_outlines(shapes: &mut Vec<Shape>, chairs: &[Placed]) {
         .map(|shape| Frame::round(shape.outline.iter().copied()))
         .collect();
     for text in texts {
-        let round = (0..outlines.len()).filter(|outline| {
-            frames[*outline].contains(text.at) && outlines[*outline].label.is_none()
-        });
+        let round = (0..outlines.len())
+            .filter(|outline| frames[*outline].contains(text.at) && outlines[*outline].label.is_none());
         let area = |outline: &usize| frames[*outline].width() * frames[*outline].height();
         match round.min_by(|a, b| area(a).total_cmp(&area(b))) {
             Some(outline) => outlines[outline].label = text.label,
@@ -216,9 +207,8 @@ pub(super) fn label_outlines(shapes: &mut Vec<Shape>, chairs: &[Placed]) {
 
 fn is_inside((x, y): (f64, f64), outline: &[(f64, f64)]) -> bool {
     let sides = outline.iter().zip(outline.iter().cycle().skip(1));
-    let crossed = sides.filter(|((ax, ay), (bx, by))| {
-        (*ay > y) != (*by > y) && x < (bx - ax) * (y - ay) / (by - ay) + ax
-    });
+    let crossed =
+        sides.filter(|((ax, ay), (bx, by))| (*ay > y) != (*by > y) && x < (bx - ax) * (y - ay) / (by - ay) + ax);
     crossed.count() % 2 == 1
 }
 
@@ -299,21 +289,15 @@ fn rating(label: &str) -> Option<u8> {
         words = vec![words.concat()];
     }
     let is_stage = |word: &String| {
-        STAGE.contains(&&**word)
-            || word.len() > 7 && (word.ends_with("buhne") || word.ends_with("leinwand"))
+        STAGE.contains(&&**word) || word.len() > 7 && (word.ends_with("buhne") || word.ends_with("leinwand"))
     };
     // Scripts without spaces.
-    let is_part = |word: &String| {
-        !word.is_ascii()
-            && STAGE
-                .iter()
-                .any(|stage| !stage.is_ascii() && word.contains(stage))
-    };
-    if words.iter().any(|word| {
-        BESIDE.contains(&&**word)
-            || word.starts_with("hinterbuhne")
-            || word.starts_with("seitenbuhne")
-    }) {
+    let is_part =
+        |word: &String| !word.is_ascii() && STAGE.iter().any(|stage| !stage.is_ascii() && word.contains(stage));
+    if words
+        .iter()
+        .any(|word| BESIDE.contains(&&**word) || word.starts_with("hinterbuhne") || word.starts_with("seitenbuhne"))
+    {
         return None;
     }
     match words.as_slice() {
@@ -333,14 +317,7 @@ fn front(chairs: &[Placed]) -> Option<(f64, f64)> {
         let extent = extents
             .entry((&chair.block, &chair.row))
             .or_insert_with(|| Frame::round([chair.at].into_iter()));
-        *extent = Frame::round(
-            [
-                (extent.left, extent.top),
-                (extent.right, extent.bottom),
-                chair.at,
-            ]
-            .into_iter(),
-        );
+        *extent = Frame::round([(extent.left, extent.top), (extent.right, extent.bottom), chair.at].into_iter());
         let (x, y, count) = rows.entry((&chair.block, &chair.row)).or_default();
         (*x, *y, *count) = (*x + chair.at.0, *y + chair.at.1, *count + 1.0);
     }
@@ -390,16 +367,13 @@ fn before_the_chairs(shapes: &[Shape], seats: &Frame, side: Option<Side>) -> Opt
         } else {
             (frame.height(), seats.height())
         };
-        let is_before =
-            !seats.contains(middle) && across > width / 5.0 && x.abs().min(y.abs()) < 0.25;
+        let is_before = !seats.contains(middle) && across > width / 5.0 && x.abs().min(y.abs()) < 0.25;
         // A playing field with chairs on several sides. Outlines with chairs inside were removed.
-        let is_amid = seats.contains(middle)
-            && frame.width() * frame.height() > seats.width() * seats.height() / 8.0;
+        let is_amid = seats.contains(middle) && frame.width() * frame.height() > seats.width() * seats.height() / 8.0;
         if is_amid && x.abs().max(y.abs()) < 0.25 {
             return Some((number, f64::MAX));
         }
-        (is_before && side.is_none_or(|side| side == own))
-            .then(|| (number, frame.width() * frame.height()))
+        (is_before && side.is_none_or(|side| side == own)).then(|| (number, frame.width() * frame.height()))
     });
     let largest = outside.max_by(|a, b| a.1.total_cmp(&b.1).then(b.0.cmp(&a.0)));
     largest.map(|(number, _)| number)

@@ -47,15 +47,11 @@ fn name_the_only_row(drawing: &mut Drawing) -> Result<(), Fault> {
         return Ok(());
     }
     let frame = Frame::round(drawing.chairs.iter().map(|chair| chair.at));
-    let is_one = spacing::usual(&drawing.chairs)
-        .is_none_or(|usual| frame.width().min(frame.height()) < usual / 2.0);
+    let is_one = spacing::usual(&drawing.chairs).is_none_or(|usual| frame.width().min(frame.height()) < usual / 2.0);
     if !is_one {
         return Err(Fault::new(Cause::NoRows));
     }
     let row: Rc<str> = "1".into();
-    drawing
-        .chairs
-        .iter_mut()
-        .for_each(|chair| chair.row = row.clone());
+    drawing.chairs.iter_mut().for_each(|chair| chair.row = row.clone());
     Ok(())
 }

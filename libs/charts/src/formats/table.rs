@@ -21,11 +21,7 @@ pub(super) fn read(source: &Source<'_>) -> Result<Drawing, Faults> {
     let is_header = |cells: &[&str]| !matches!(Columns::named(cells, true), Ok(None));
     let mut sheets = source.sheets(|cells| is_header(cells).into())?;
     // Without this, a cover sheet with labels and numbers would pass for a list without a header.
-    let has_header = |sheet: &Sheet| {
-        sheet
-            .head()
-            .any(|row| is_header(&row.cells().collect::<Vec<_>>()))
-    };
+    let has_header = |sheet: &Sheet| sheet.head().any(|row| is_header(&row.cells().collect::<Vec<_>>()));
     if sheets.iter().any(has_header) {
         sheets.retain(has_header);
     }

@@ -319,17 +319,14 @@ pub(super) fn place(label: &str) -> Option<Place> {
     let is_word = |part: &&str| !matches!(words(part).as_slice(), [word] if has(ROW, word) || has(SEAT, word));
     let parts: Vec<&str> = parts.filter(is_word).collect();
     match parts.as_slice() {
-        [block @ .., row, number]
-            if number.bytes().all(|byte| byte.is_ascii_digit()) && row.chars().count() <= 3 =>
-        {
+        [block @ .., row, number] if number.bytes().all(|byte| byte.is_ascii_digit()) && row.chars().count() <= 3 => {
             Some(Place::new(&block.join(" "), row, number))
         }
         [both] => {
             let end = both.find(is_digit).filter(|end| *end > 0)?;
             let (row, number) = both.split_at(end);
-            let is_label = row.chars().count() <= 3
-                && row.chars().all(char::is_alphabetic)
-                && number.chars().all(is_digit);
+            let is_label =
+                row.chars().count() <= 3 && row.chars().all(char::is_alphabetic) && number.chars().all(is_digit);
             is_label.then(|| Place::new("", row, number))
         }
         _ => None,
@@ -341,15 +338,10 @@ fn eastern_place(label: &str) -> Option<Place> {
     let (before, after) = label.rsplit_once(['列', '段', '排', '열'])?;
     let run = |text: &str| {
         text.rfind(|letter: char| !letter.is_ascii_alphanumeric())
-            .map_or(0, |at| {
-                at + text[at..].chars().next().map_or(1, char::len_utf8)
-            })
+            .map_or(0, |at| at + text[at..].chars().next().map_or(1, char::len_utf8))
     };
     let row = &before[run(before)..];
-    let number = after
-        .trim()
-        .trim_end_matches(['番', '号', '座', '席', '번'])
-        .trim();
+    let number = after.trim().trim_end_matches(['番', '号', '座', '席', '번']).trim();
     let is_number = !number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit());
     let block = before[..before.len() - row.len()].replace("ブロック", " ");
     let block = block.split_whitespace().collect::<Vec<_>>().join(" ");

@@ -8,9 +8,7 @@ pub(super) fn chart() -> Chart {
     let centre = Point::new(5_700, 3_600);
     let rectangle = |left: i32, top: i32, right: i32, bottom: i32| {
         let corners = [(left, top), (right, top), (right, bottom), (left, bottom)];
-        corners
-            .map(|(x, y)| Point::new(centre.x + x, centre.y + y))
-            .to_vec()
+        corners.map(|(x, y)| Point::new(centre.x + x, centre.y + y)).to_vec()
     };
     let category = |key: &str, name: &str| Category {
         key: key.to_owned(),

@@ -101,10 +101,7 @@ impl Ring<'_> {
 
     /// A point given by its distance along a side and outwards from it.
     fn place(&self, quarter: f64, along: f64, outwards: f64) -> Point {
-        let (sin, cos) = (
-            libm::sin(quarter.to_radians()),
-            libm::cos(quarter.to_radians()),
-        );
+        let (sin, cos) = (libm::sin(quarter.to_radians()), libm::cos(quarter.to_radians()));
         // The top side is turned to the others.
         let (x, y) = (along, -outwards);
         Point::rounded(

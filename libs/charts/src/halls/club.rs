@@ -1,9 +1,7 @@
 //! A club for 600 people: a standing floor, tables along the walls and a balcony.
 
 use crate::Point;
-use crate::chart::{
-    Block, Categories, Category, Chart, Feature, Line, Mark, MarkKind, Row, SeatNote,
-};
+use crate::chart::{Block, Categories, Category, Chart, Feature, Line, Mark, MarkKind, Row, SeatNote};
 
 pub(super) fn chart() -> Chart {
     let category = |key: &str, name: &str| Category {
@@ -29,10 +27,7 @@ pub(super) fn chart() -> Chart {
         sides.collect::<Vec<_>>()
     };
     let balcony = (0..5).map(|number| {
-        let (label, y) = (
-            char::from(b'A' + number).to_string(),
-            2_200 + i32::from(number) * 95,
-        );
+        let (label, y) = (char::from(b'A' + number).to_string(), 2_200 + i32::from(number) * 95);
         row(label, (170, y), (1_830, y), 32, "C")
     });
     let mut balcony: Vec<Row> = balcony.collect();
@@ -48,11 +43,8 @@ pub(super) fn chart() -> Chart {
         ("32".to_owned(), note(Feature::Wheelchair, "31")),
     ]
     .into();
-    balcony
-        .iter_mut()
-        .for_each(|row| row.gaps_after = vec![16, 16]);
-    let outline =
-        |corners: &[(i32, i32)]| corners.iter().map(|(x, y)| Point::new(*x, *y)).collect();
+    balcony.iter_mut().for_each(|row| row.gaps_after = vec![16, 16]);
+    let outline = |corners: &[(i32, i32)]| corners.iter().map(|(x, y)| Point::new(*x, *y)).collect();
     let block = |name: &str, floor: &str, entrance: &str, rows: Vec<Row>| Block {
         name: name.to_owned(),
         floor: Some(floor.to_owned()),

@@ -38,9 +38,7 @@ impl Example {
     pub fn chart(self) -> Chart {
         match self {
             Self::Club => club::chart(),
-            Self::Theatre => {
-                serde_json::from_str(include_str!("theatre.json")).expect("the file is a chart")
-            }
+            Self::Theatre => serde_json::from_str(include_str!("theatre.json")).expect("the file is a chart"),
             Self::Arena => arena::chart(),
             Self::Stadium => stadium::chart(),
         }

@@ -108,19 +108,14 @@ fn moved(value: &Value, name: &str, copy: i64, distance: i64) -> Value {
         Value::Array(point) if point.len() == 2 && point[1].is_i64() => {
             json!([point[0], point[1].as_i64().unwrap_or(0) + copy * distance])
         }
-        Value::Array(list) => list
-            .iter()
-            .map(|value| moved(value, "", copy, distance))
-            .collect(),
+        Value::Array(list) => list.iter().map(|value| moved(value, "", copy, distance)).collect(),
         Value::Object(members) => {
             let members = members.iter();
             members
                 .map(|(name, value)| (name.clone(), moved(value, name, copy, distance)))
                 .collect()
         }
-        Value::Number(y) if name == "y" => {
-            (y.as_f64().unwrap_or(0.0) + (copy * distance) as f64).into()
-        }
+        Value::Number(y) if name == "y" => (y.as_f64().unwrap_or(0.0) + (copy * distance) as f64).into(),
         other => other.clone(),
     }
 }

@@ -37,11 +37,7 @@ fn plans(format: Format, examples: &[Example]) -> Vec<String> {
 }
 
 /// Changes plans as often as the time allows.
-fn fuzz<C: Debug>(
-    format: Format,
-    changes: impl Strategy<Value = C>,
-    changed: impl Fn(&str, &C, usize) -> String,
-) {
+fn fuzz<C: Debug>(format: Format, changes: impl Strategy<Value = C>, changed: impl Fn(&str, &C, usize) -> String) {
     let _one = MEASURED.lock().unwrap_or_else(PoisonError::into_inner);
     let (halls, refusals) = (Cell::new(0), Cell::new(0));
     let run = |seed: u64, cases: u32, plans: &[String], bytes_max: usize| {
@@ -76,11 +72,7 @@ fn fuzz<C: Debug>(
         let plans = plans(format, &[Example::Club, Example::Theatre]);
         let seeds = (1..).take_while(values::within(seconds));
         seeds.for_each(|seed| run(seed, 5, &plans, CHART_BYTES_MAX));
-        eprintln!(
-            "{format:?}: {} halls, {} refusals",
-            halls.get(),
-            refusals.get()
-        );
+        eprintln!("{format:?}: {} halls, {} refusals", halls.get(), refusals.get());
     }
 }
 

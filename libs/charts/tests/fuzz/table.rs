@@ -78,12 +78,7 @@ fn changed(plan: &str, changes: &[Change], bytes_max: usize, syntax: Syntax) -> 
         match *change {
             Change::Text { field, choice } => set(&mut text, syntax, field, &values::text(choice)),
             Change::Number { field, choice } => {
-                set(
-                    &mut text,
-                    syntax,
-                    field,
-                    &values::number(choice).to_string(),
-                );
+                set(&mut text, syntax, field, &values::number(choice).to_string());
             }
             Change::Repeated {
                 line,

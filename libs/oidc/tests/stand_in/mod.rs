@@ -74,9 +74,7 @@ pub struct StandIn {
 }
 
 fn fields(text: &str) -> Request {
-    form_urlencoded::parse(text.as_bytes())
-        .into_owned()
-        .collect()
+    form_urlencoded::parse(text.as_bytes()).into_owned().collect()
 }
 
 impl StandIn {
@@ -136,12 +134,7 @@ impl StandIn {
         let signer = Self::signer();
         let mut signature = vec![0; signer.public().modulus_len()];
         let random = SystemRandom::new();
-        let signed = signer.sign(
-            &RSA_PKCS1_SHA256,
-            &random,
-            message.as_bytes(),
-            &mut signature,
-        );
+        let signed = signer.sign(&RSA_PKCS1_SHA256, &random, message.as_bytes(), &mut signature);
         signed.expect("signed");
         format!("{message}.{}", URL_SAFE_NO_PAD.encode(signature))
     }
@@ -155,25 +148,17 @@ impl StandIn {
         }
         let public: RsaPublicKeyComponents<Vec<u8>> = Self::signer().public_key().into();
         let count = self.document.keys.len();
-        let keys = self
-            .document
-            .keys
-            .iter()
-            .enumerate()
-            .map(|(index, members)| {
-                let mut modulus = public.n.clone();
-                if index + 1 < count {
-                    modulus[7] ^= 1;
-                }
-                let (n, e) = (
-                    URL_SAFE_NO_PAD.encode(modulus),
-                    URL_SAFE_NO_PAD.encode(&public.e),
-                );
-                let mut key = json!({"kty": "RSA", "n": n, "e": e});
-                let all = key.as_object_mut().expect("an object");
-                all.extend(members.clone());
-                key
-            });
+        let keys = self.document.keys.iter().enumerate().map(|(index, members)| {
+            let mut modulus = public.n.clone();
+            if index + 1 < count {
+                modulus[7] ^= 1;
+            }
+            let (n, e) = (URL_SAFE_NO_PAD.encode(modulus), URL_SAFE_NO_PAD.encode(&public.e));
+            let mut key = json!({"kty": "RSA", "n": n, "e": e});
+            let all = key.as_object_mut().expect("an object");
+            all.extend(members.clone());
+            key
+        });
         json!({"keys": keys.collect::<Vec<_>>()})
     }
 
@@ -188,8 +173,7 @@ impl StandIn {
                 assert!(count > 0, "an incomplete request");
                 continue;
             };
-            let length = header(head, "content-length")
-                .map_or(0, |length| length.parse::<usize>().expect("a number"));
+            let length = header(head, "content-length").map_or(0, |length| length.parse::<usize>().expect("a number"));
             if body.len() >= length {
                 break text;
             }
@@ -263,9 +247,7 @@ impl StandIn {
                 ((field("client_id"), field("client_secret")), "post")
             }
         };
-        let announced = document
-            .discovery
-            .get("token_endpoint_auth_methods_supported");
+        let announced = document.discovery.get("token_endpoint_auth_methods_supported");
         let is_announced = announced.is_none_or(|methods| {
             let name = json!(format!("client_secret_{method}"));
             methods.as_array().expect("a list").contains(&name)

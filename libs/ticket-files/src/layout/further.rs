@@ -10,25 +10,16 @@ pub(super) fn sheets(title: &str, texts: Vec<More>, bottom: f32) -> Vec<Sheet<'s
         let mut headline_block = Some(bold(13.0, 9.0).fit(&headline, INNER, 120.0));
         let mut rest = Some(regular(10.5, 10.5).column(&text, INNER));
         while let Some(mut block) = rest.take() {
-            let headline_height = headline_block
-                .as_ref()
-                .map_or(0.0, |block| block.height() + 5.0);
+            let headline_height = headline_block.as_ref().map_or(0.0, |block| block.height() + 5.0);
             let mut count = block.lines_within(bottom - top - headline_height);
             if count == 0 {
                 top = start(&mut sheets, title);
                 // A line that is higher than a page does not exist, but the loop has to end.
                 count = block.lines_within(bottom - top - headline_height).max(1);
             }
-            let elements = &mut sheets
-                .last_mut()
-                .expect("the first text starts a page")
-                .elements;
+            let elements = &mut sheets.last_mut().expect("the first text starts a page").elements;
             if let Some(headline) = headline_block.take() {
-                push(
-                    elements,
-                    Role::Subheading,
-                    Placed::new(headline, MARGIN, top),
-                );
+                push(elements, Role::Subheading, Placed::new(headline, MARGIN, top));
                 top += headline_height;
             }
             let next = block.split_off(count);

@@ -76,9 +76,7 @@ type More = (String, String);
 pub(crate) fn sheets<'a>(document: &'a Document<'a>) -> Vec<Sheet<'a>> {
     let mut more: Vec<More> = Vec::new();
     let tickets = document.pages.iter();
-    let mut sheets: Vec<_> = tickets
-        .map(|page| ticket::sheet(page, document, &mut more))
-        .collect();
+    let mut sheets: Vec<_> = tickets.map(|page| ticket::sheet(page, document, &mut more)).collect();
     sheets.extend(further::sheets(&document.title, more, BOTTOM));
     sheets
 }
@@ -103,11 +101,7 @@ fn add_page_numbers(sheets: &mut [Sheet<'_>], text: &str, top: f32) {
         let text = text.replace("{0}", &(number + 1).to_string());
         let text = text.replace("{1}", &count.to_string());
         let foot = regular(8.5, 7.0).fit(&text, INNER, 14.0);
-        push(
-            &mut sheet.elements,
-            Role::Paragraph,
-            Placed::new(foot, MARGIN, top),
-        );
+        push(&mut sheet.elements, Role::Paragraph, Placed::new(foot, MARGIN, top));
     }
 }
 

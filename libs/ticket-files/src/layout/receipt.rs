@@ -2,8 +2,7 @@
 //! further pages, and texts that are too long for their place follow in full at the end.
 
 use super::{
-    BOTTOM, Element, INNER, MARGIN, More, Placed, Role, Sheet, TOP, WIDTH, bold, further, height,
-    push, rect, regular,
+    BOTTOM, Element, INNER, MARGIN, More, Placed, Role, Sheet, TOP, WIDTH, bold, further, height, push, rect, regular,
 };
 use crate::receipt::{Receipt, Table};
 use crate::text::Style;
@@ -141,8 +140,7 @@ impl Writer {
             let shift = name.block.first_baseline() - value.first_baseline();
             let value = Placed::new(value, FACTS_LEFT + NAMES + CELL_GAP, right + shift.max(0.0));
             right = name.bottom().max(value.bottom()) + 5.0;
-            self.elements()
-                .push(Element::Text(Role::Paragraph, vec![name, value]));
+            self.elements().push(Element::Text(Role::Paragraph, vec![name, value]));
         }
         self.top = left.max(right) + 26.0;
     }
@@ -196,8 +194,7 @@ impl Writer {
         let amount = Placed::new(amount, left, self.top);
         let name = Placed::new(name, MARGIN, self.top);
         self.top = amount.bottom().max(name.bottom());
-        self.elements()
-            .push(Element::Text(Role::Paragraph, vec![name, amount]));
+        self.elements().push(Element::Text(Role::Paragraph, vec![name, amount]));
     }
 }
 

@@ -1,8 +1,6 @@
 //! A report on A4 in landscape. Each column is as wide as its longest text, and the type of a wide table is reduced until it fits.
 
-use super::{
-    Element, HEIGHT, MARGIN, Placed, Role, Sheet, WIDTH, bold, height, push, rect, regular,
-};
+use super::{Element, HEIGHT, MARGIN, Placed, Role, Sheet, WIDTH, bold, height, push, rect, regular};
 use crate::report::{Report, ReportTable};
 use crate::text::Style;
 
@@ -126,9 +124,7 @@ impl Writer<'_> {
             self.need(height(&head()) + height(first) + 3.0 * ROW_GAP);
             let mut placed = vec![self.row(head())];
             self.rule();
-            while let Some((cells, is_sum)) =
-                rows.next_if(|(cells, _)| self.top + height(cells) + ROW_GAP <= BOTTOM)
-            {
+            while let Some((cells, is_sum)) = rows.next_if(|(cells, _)| self.top + height(cells) + ROW_GAP <= BOTTOM) {
                 if is_sum && placed.len() > 1 {
                     self.rule();
                 }
@@ -168,9 +164,7 @@ impl Columns {
             let rows = table.rows.iter();
             let cells = rows.filter_map(|row| Some((row.cells.get(at)?, row.is_sum, WORDS_MAX)));
             let texts = cells.chain([(&table.head[at], true, HEAD_MAX)]);
-            let widths = texts.map(|(text, is_bold, max)| {
-                cell_style(is_bold, SIZE).column(text, max * SIZE).width()
-            });
+            let widths = texts.map(|(text, is_bold, max)| cell_style(is_bold, SIZE).column(text, max * SIZE).width());
             widths.fold(0.0, f32::max) + CELL_GAP * SIZE
         };
         let needed: Vec<f32> = (0..table.head.len()).map(needed).collect();
@@ -179,11 +173,7 @@ impl Columns {
         let place = |(at, needed): (usize, &f32)| {
             // A tenth of the gap is left for rounding.
             let (gap, whole) = (0.9 * CELL_GAP * size, needed * scale);
-            let start = if at < table.word_columns {
-                left
-            } else {
-                left + gap
-            };
+            let start = if at < table.word_columns { left } else { left + gap };
             left += whole;
             (start, whole - gap)
         };
@@ -204,12 +194,7 @@ impl Columns {
                 ..Placed::new(block, left + shift, 0.0)
             }
         };
-        cells
-            .iter()
-            .zip(&self.places)
-            .enumerate()
-            .map(cell)
-            .collect()
+        cells.iter().zip(&self.places).enumerate().map(cell).collect()
     }
 }
 

@@ -63,27 +63,25 @@ fn text(parts_max: usize) -> impl Strategy<Value = String> {
 fn page() -> impl Strategy<Value = Page> {
     let pairs = |count, parts| prop::collection::vec((text(20), text(parts)), 0..count);
     let texts = prop::collection::vec(text(30), 6);
-    (texts, pairs(6, 20), pairs(4, 100), any::<bool>()).prop_map(
-        |(texts, facts, notes, has_drawing)| {
-            let [event, seller, when, place, label, hint] = texts.try_into().expect("six texts");
-            Page {
-                event,
-                seller,
-                when,
-                place,
-                label,
-                hint,
-                facts,
-                notes,
-                code: "HTTPS://TICKETS.EXAMPLE/T/".to_owned() + &"0".repeat(60),
-                drawing: has_drawing.then(|| Drawing {
-                    frame: [0.0, 0.0, 900.0, 400.0],
-                    ..Drawing::default()
-                }),
-                ..Page::default()
-            }
-        },
-    )
+    (texts, pairs(6, 20), pairs(4, 100), any::<bool>()).prop_map(|(texts, facts, notes, has_drawing)| {
+        let [event, seller, when, place, label, hint] = texts.try_into().expect("six texts");
+        Page {
+            event,
+            seller,
+            when,
+            place,
+            label,
+            hint,
+            facts,
+            notes,
+            code: "HTTPS://TICKETS.EXAMPLE/T/".to_owned() + &"0".repeat(60),
+            drawing: has_drawing.then(|| Drawing {
+                frame: [0.0, 0.0, 900.0, 400.0],
+                ..Drawing::default()
+            }),
+            ..Page::default()
+        }
+    })
 }
 
 /// Left, top, right, bottom.
@@ -119,37 +117,21 @@ fn check_on(sheet: &Sheet<'_>, (width, height): (f32, f32)) -> Result<(), String
     // Less than a tenth of a millimetre is not seen.
     const TOLERANCE: f32 = 0.2;
     let cross = |a: &Area, b: &Area| {
-        a[0] < b[2] - TOLERANCE
-            && b[0] < a[2] - TOLERANCE
-            && a[1] < b[3] - TOLERANCE
-            && b[1] < a[3] - TOLERANCE
+        a[0] < b[2] - TOLERANCE && b[0] < a[2] - TOLERANCE && a[1] < b[3] - TOLERANCE && b[1] < a[3] - TOLERANCE
     };
     let is_in = |a: &Area, b: &Area| {
-        a[0] > b[0] - TOLERANCE
-            && a[1] > b[1] - TOLERANCE
-            && a[2] < b[2] + TOLERANCE
-            && a[3] < b[3] + TOLERANCE
+        a[0] > b[0] - TOLERANCE && a[1] > b[1] - TOLERANCE && a[2] < b[2] + TOLERANCE && a[3] < b[3] + TOLERANCE
     };
     let paper = [MARGIN, 20.0, width - MARGIN, height - 20.0];
     for (number, (name, place)) in areas.iter().enumerate() {
         if !is_in(place, &paper) {
             return Err(format!("{name:?} is beyond the margins: {place:?}"));
         }
-        if let Some(plate) = plates
-            .iter()
-            .find(|plate| cross(place, plate) && !is_in(place, plate))
-        {
-            return Err(format!(
-                "{name:?} at {place:?} is partly on the plate at {plate:?}"
-            ));
+        if let Some(plate) = plates.iter().find(|plate| cross(place, plate) && !is_in(place, plate)) {
+            return Err(format!("{name:?} at {place:?} is partly on the plate at {plate:?}"));
         }
-        if let Some((other, other_place)) = areas[..number]
-            .iter()
-            .find(|(_, other)| cross(place, other))
-        {
-            return Err(format!(
-                "{name:?} at {place:?} covers {other:?} at {other_place:?}"
-            ));
+        if let Some((other, other_place)) = areas[..number].iter().find(|(_, other)| cross(place, other)) {
+            return Err(format!("{name:?} at {place:?} covers {other:?} at {other_place:?}"));
         }
     }
     Ok(())
@@ -176,9 +158,7 @@ fn try_documents(cases: u32, check: impl Fn(&Document<'_>) -> Result<(), String>
         pages,
         logo,
     });
-    let result = TestRunner::new(config).run(&documents, |document| {
-        check(&document).map_err(TestCaseError::fail)
-    });
+    let result = TestRunner::new(config).run(&documents, |document| check(&document).map_err(TestCaseError::fail));
     if let Err(error) = result {
         panic!("{error}");
     }
@@ -266,10 +246,7 @@ fn any_text_can_be_written() {
         ..Config::default()
     });
     for _ in 0..3 {
-        let receipt = receipt()
-            .new_tree(&mut runner)
-            .expect("no filter")
-            .current();
+        let receipt = receipt().new_tree(&mut runner).expect("no filter").current();
         receipt_pdf(&receipt).expect("an accessible PDF");
     }
 }
@@ -278,9 +255,7 @@ fn any_text_can_be_written() {
 fn shown(block: &Block) -> String {
     let line = |line: &Line| {
         let glyphs = line.runs.iter().flat_map(|run| &run.glyphs);
-        let text: String = glyphs
-            .map(|glyph| &block.text[glyph.text_range.clone()])
-            .collect();
+        let text: String = glyphs.map(|glyph| &block.text[glyph.text_range.clone()]).collect();
         text + " "
     };
     let text: String = block.lines().map(|(at, _)| line(at)).collect();
@@ -301,11 +276,10 @@ fn a_long_word_beside_the_label_becomes_smaller_and_stays_whole() {
         logo: None,
     };
     let sheets = sheets(&document);
-    let written: Option<Vec<String>> =
-        sheets[0].elements.iter().find_map(|element| match element {
-            Element::Text(_, parts) => Some(parts.iter().map(|part| shown(&part.block)).collect()),
-            _ => None,
-        });
+    let written: Option<Vec<String>> = sheets[0].elements.iter().find_map(|element| match element {
+        Element::Text(_, parts) => Some(parts.iter().map(|part| shown(&part.block)).collect()),
+        _ => None,
+    });
     assert_eq!(written, Some(fact.to_vec()));
 }
 
@@ -339,22 +313,10 @@ fn a_text_that_is_too_long_is_complete_on_a_further_page() {
     let [title, headline, ..] = &further[..] else {
         panic!("{further:?}");
     };
-    assert_eq!(
-        [title.as_str(), headline],
-        ["The Cherry Orchard", "Cannot come?"]
-    );
-    let shown = further
-        .iter()
-        .filter(|text| *text != title && *text != headline);
-    let words = |text: &str| {
-        text.split_whitespace()
-            .map(str::to_owned)
-            .collect::<Vec<_>>()
-    };
-    assert_eq!(
-        shown.flat_map(|text| words(text)).collect::<Vec<_>>(),
-        words(&rules)
-    );
+    assert_eq!([title.as_str(), headline], ["The Cherry Orchard", "Cannot come?"]);
+    let shown = further.iter().filter(|text| *text != title && *text != headline);
+    let words = |text: &str| text.split_whitespace().map(str::to_owned).collect::<Vec<_>>();
+    assert_eq!(shown.flat_map(|text| words(text)).collect::<Vec<_>>(), words(&rules));
 }
 
 #[test]

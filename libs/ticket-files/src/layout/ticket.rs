@@ -4,10 +4,7 @@ use std::sync::Arc;
 
 use krilla::geom::Rect;
 
-use super::{
-    BOTTOM, Element, INNER, MARGIN, More, Placed, Role, Sheet, TOP, WIDTH, bold, push, rect,
-    regular,
-};
+use super::{BOTTOM, Element, INNER, MARGIN, More, Placed, Role, Sheet, TOP, WIDTH, bold, push, rect, regular};
 use crate::document::{Document, Page};
 use crate::drawing::Drawing;
 use crate::logo::Logo;
@@ -28,11 +25,7 @@ const DRAWING_HEIGHT_MIN: f32 = 260.0;
 /// Top of short notes.
 const NOTES_TOP: f32 = 755.0;
 
-pub(super) fn sheet<'a>(
-    page: &'a Page,
-    document: &Document<'_>,
-    more: &mut Vec<More>,
-) -> Sheet<'a> {
+pub(super) fn sheet<'a>(page: &'a Page, document: &Document<'_>, more: &mut Vec<More>) -> Sheet<'a> {
     let mut writer = Writer {
         page,
         logo: document.logo.clone(),
@@ -43,18 +36,11 @@ pub(super) fn sheet<'a>(
     writer.plate(plate);
     let code = rect(MARGIN, plate.bottom() + GAP, CODE, CODE);
     let hint_bottom = writer.code(code);
-    let notes_top = writer.notes(
-        hint_bottom,
-        code.top() + DRAWING_HEIGHT_MIN,
-        &document.continued,
-    );
+    let notes_top = writer.notes(hint_bottom, code.top() + DRAWING_HEIGHT_MIN, &document.continued);
     if let Some(drawing) = &page.drawing {
         let left = code.right() + 36.0;
         let height = notes_top - 18.0 - code.top();
-        writer.drawing(
-            drawing,
-            rect(left, code.top(), WIDTH - MARGIN - left, height),
-        );
+        writer.drawing(drawing, rect(left, code.top(), WIDTH - MARGIN - left, height));
     }
     Sheet {
         name: page.line.clone(),
@@ -153,8 +139,7 @@ impl Writer<'_, '_> {
                 part.top += plate.top() + 16.0;
                 part.colour = on_ground;
             }
-            self.elements
-                .push(Element::Text(Role::Paragraph, vec![name, value]));
+            self.elements.push(Element::Text(Role::Paragraph, vec![name, value]));
         }
     }
 
@@ -236,11 +221,7 @@ impl Writer<'_, '_> {
     fn drawing(&mut self, drawing: &Drawing, place: Rect) {
         let words = regular(11.0, 8.0).fit(&drawing.description, place.width(), 32.0);
         self.check(&words, "", &drawing.description);
-        let below = if words.is_empty() {
-            0.0
-        } else {
-            words.height() + 8.0
-        };
+        let below = if words.is_empty() { 0.0 } else { words.height() + 8.0 };
         let height = drawing.height(place.width(), place.height() - below);
         let drawn = rect(place.left(), place.top(), place.width(), height);
         self.elements.push(Element::Drawing(drawn, self.page));

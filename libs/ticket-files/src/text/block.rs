@@ -103,8 +103,7 @@ impl Style {
         let mut end = text.trim_end();
         loop {
             let shorter = format!("{end}…");
-            let lines =
-                Wrapping::new(&shorter, self.weight).lines(width / self.smallest, lines_max + 1);
+            let lines = Wrapping::new(&shorter, self.weight).lines(width / self.smallest, lines_max + 1);
             if lines.lines.len() <= lines_max || end.is_empty() {
                 let mut block = self.block(shorter, lines, self.smallest);
                 block.is_cut = true;
@@ -143,17 +142,12 @@ impl Block {
     }
 
     pub(crate) fn width(&self) -> f32 {
-        self.lines
-            .iter()
-            .fold(0.0, |width, line| line.width.max(width))
-            * self.size
+        self.lines.iter().fold(0.0, |width, line| line.width.max(width)) * self.size
     }
 
     pub(crate) fn height(&self) -> f32 {
         let last = self.lines().last();
-        last.map_or(0.0, |(line, baseline)| {
-            baseline + line.extent[1] * self.size
-        })
+        last.map_or(0.0, |(line, baseline)| baseline + line.extent[1] * self.size)
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -177,8 +171,7 @@ impl Block {
 
     /// How many lines fit into a place of this height.
     pub(crate) fn lines_within(&self, height: f32) -> usize {
-        let fits =
-            |(line, baseline): &(&Line, f32)| baseline + line.extent[1] * self.size <= height;
+        let fits = |(line, baseline): &(&Line, f32)| baseline + line.extent[1] * self.size <= height;
         self.lines().take_while(fits).count()
     }
 

@@ -6,9 +6,7 @@
 
 use std::sync::{LazyLock, OnceLock};
 
-use harfrust::{
-    BufferFlags, Direction, GlyphBuffer, ShapeOptions, ShapePlan, ShaperData, UnicodeBuffer, script,
-};
+use harfrust::{BufferFlags, Direction, GlyphBuffer, ShapeOptions, ShapePlan, ShaperData, UnicodeBuffer, script};
 use krilla::text::Font;
 use skrifa::charmap::Charmap;
 use skrifa::instance::{LocationRef, Size};
@@ -112,8 +110,7 @@ impl Face {
     }
 
     pub(crate) fn has_all(&self, text: &str) -> bool {
-        let is_plain =
-            self.is_emoji && !text.contains(KEYCAP) && text.contains(|at: char| at.is_ascii());
+        let is_plain = self.is_emoji && !text.contains(KEYCAP) && text.contains(|at: char| at.is_ascii());
         let has = |letter: char| {
             if letter.is_ascii() {
                 self.ascii >> u32::from(letter) & 1 == 1
@@ -145,15 +142,7 @@ impl Face {
         buffer.guess_segment_properties();
         buffer.set_flags(BufferFlags::REMOVE_DEFAULT_IGNORABLES);
         let shaper = self.shaper.shaper(&self.file).build();
-        let latin = || {
-            ShapePlan::new(
-                &shaper,
-                Direction::LeftToRight,
-                Some(script::LATIN),
-                None,
-                &[],
-            )
-        };
+        let latin = || ShapePlan::new(&shaper, Direction::LeftToRight, Some(script::LATIN), None, &[]);
         let is_latin = !is_rtl && buffer.script() == script::LATIN;
         let plan = is_latin.then(|| self.latin.get_or_init(latin));
         shaper.shape(buffer, ShapeOptions::new().plan(plan))

@@ -40,12 +40,7 @@ pub(crate) struct Line {
 
 impl Line {
     /// A part of a paragraph.
-    pub(super) fn new(
-        bidi: &BidiInfo<'_>,
-        paragraph: &ParagraphInfo,
-        range: Range<usize>,
-        weight: Weight,
-    ) -> Self {
+    pub(super) fn new(bidi: &BidiInfo<'_>, paragraph: &ParagraphInfo, range: Range<usize>, weight: Weight) -> Self {
         let visible = bidi.text[range.clone()].trim_end().len();
         let mut line = Self {
             runs: Vec::new(),
@@ -70,14 +65,7 @@ impl Line {
         line
     }
 
-    fn push(
-        &mut self,
-        text: &str,
-        range: Range<usize>,
-        face: Option<FaceNo>,
-        weight: Weight,
-        is_rtl: bool,
-    ) {
+    fn push(&mut self, text: &str, range: Range<usize>, face: Option<FaceNo>, weight: Weight, is_rtl: bool) {
         let glyphs = match face {
             Some(face) => shaped(text, range, face, is_rtl),
             None => spelled(text, range, weight),
@@ -139,19 +127,13 @@ fn pieces(text: &str, range: Range<usize>, weight: Weight) -> Vec<(Range<usize>,
 fn shaped(text: &str, range: Range<usize>, face: FaceNo, is_rtl: bool) -> Vec<KrillaGlyph> {
     let face = face.face();
     let shaped = face.shape(&text[range.clone()], is_rtl);
-    let mut starts: Vec<u32> = shaped
-        .glyph_infos()
-        .iter()
-        .map(|glyph| glyph.cluster)
-        .collect();
+    let mut starts: Vec<u32> = shaped.glyph_infos().iter().map(|glyph| glyph.cluster).collect();
     starts.sort_unstable();
     let length = |units: i32| units as f32 / face.units_per_em();
     let glyphs = shaped.glyph_infos().iter().zip(shaped.glyph_positions());
     let glyph = |(glyph, position): (&harfrust::GlyphInfo, &harfrust::GlyphPosition)| {
         let next = starts.partition_point(|start| *start <= glyph.cluster);
-        let end = starts
-            .get(next)
-            .map_or(range.end, |end| range.start + *end as usize);
+        let end = starts.get(next).map_or(range.end, |end| range.start + *end as usize);
         KrillaGlyph {
             glyph_id: GlyphId::new(glyph.glyph_id),
             text_range: range.start + glyph.cluster as usize..end,

@@ -59,20 +59,14 @@ fn a_letter_that_no_font_has_is_spelled_in_latin_letters() {
         let glyphs = runs.flat_map(|run| run.glyphs.iter().map(|it| (run.face, it.glyph_id)));
         glyphs.collect::<Vec<_>>()
     };
-    for (text, latin) in [("𝓐𝓷𝓷𝓪", "Anna"), ("ᏣᎳᎩ", "TsaLaGi"), ("\u{e000}", "?")]
-    {
+    for (text, latin) in [("𝓐𝓷𝓷𝓪", "Anna"), ("ᏣᎳᎩ", "TsaLaGi"), ("\u{e000}", "?")] {
         assert_eq!(glyphs(text), glyphs(latin), "{text}");
     }
 }
 
 #[test]
 fn a_word_is_divided_only_in_the_smallest_size() {
-    for word in [
-        "Camping",
-        "Backstage",
-        "Rollstuhlfahrerplätze",
-        "백스테이지",
-    ] {
+    for word in ["Camping", "Backstage", "Rollstuhlfahrerplätze", "백스테이지"] {
         assert_eq!(fit(word, Weight::Bold).lines().count(), 1, "{word}");
     }
     let endless = fit(&"Backstage".repeat(20), Weight::Bold);

@@ -76,9 +76,7 @@ impl<'a> Wrapping<'a> {
                 after: match breaks.peek() {
                     _ if letters.ends_with('\n') => Break::Required,
                     // UAX #14 allows a break between the syllables of a Korean word.
-                    _ if letters.ends_with(is_hangul) && text[end..].starts_with(is_hangul) => {
-                        Break::Forbidden
-                    }
+                    _ if letters.ends_with(is_hangul) && text[end..].starts_with(is_hangul) => Break::Forbidden,
                     Some(at) if *at == end => Break::Allowed,
                     _ => Break::Forbidden,
                 },
@@ -112,8 +110,7 @@ impl<'a> Wrapping<'a> {
                     None => break (line, end_at),
                 }
             };
-            lines.has_broken_word |=
-                end < self.clusters.len() && self.clusters[end - 1].after == Break::Forbidden;
+            lines.has_broken_word |= end < self.clusters.len() && self.clusters[end - 1].after == Break::Forbidden;
             lines.lines.push(line);
             lines.ends.push(end_at);
             (start, start_at) = (end, end_at);

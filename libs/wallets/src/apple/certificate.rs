@@ -51,9 +51,7 @@ pub enum CertificateError {
         "this certificate is not for passes, but for {name}; create one for a Pass Type ID in Apple's developer account"
     )]
     NotForPasses { name: String },
-    #[error(
-        "the key does not belong to the certificate for {pass_type}; use the key with which it was requested"
-    )]
+    #[error("the key does not belong to the certificate for {pass_type}; use the key with which it was requested")]
     OtherKey { pass_type: String },
     #[error(
         "the certificate for passes was issued by {expected}, and this is {given}; get the right one at https://www.apple.com/certificateauthority/"
@@ -75,11 +73,7 @@ impl CertificateError {
 impl PassCertificate {
     /// Reads the files, in PEM or as Apple provides them for download. Expired certificates are accepted, see
     /// [`expires_at_s`](Self::expires_at_s).
-    pub fn read(
-        certificate: &[u8],
-        key: &[u8],
-        intermediate: &[u8],
-    ) -> Result<Self, CertificateError> {
+    pub fn read(certificate: &[u8], key: &[u8], intermediate: &[u8]) -> Result<Self, CertificateError> {
         let certificate = read(certificate, File::Certificate)?;
         let own = certificate.tbs_certificate();
         let pass_type = part(own.subject(), USER_ID).filter(|name| name.starts_with("pass."));
@@ -173,10 +167,7 @@ fn is_issued_by(certificate: &Certificate, issuer: &Certificate) -> bool {
     let key = &by.subject_public_key_info().subject_public_key;
     let key = UnparsedPublicKey::new(&RSA_PKCS1_2048_8192_SHA256, key.raw_bytes());
     let signature = certificate.signature().raw_bytes();
-    let is_signed = || {
-        own.to_der()
-            .is_ok_and(|own| key.verify(&own, signature).is_ok())
-    };
+    let is_signed = || own.to_der().is_ok_and(|own| key.verify(&own, signature).is_ok());
     certificate.signature_algorithm().oid != RSA_WITH_SHA_256 || is_signed()
 }
 

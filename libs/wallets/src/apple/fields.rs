@@ -68,10 +68,7 @@ impl<'a> Field<'a> {
     /// `text`: what the phone says when the value has changed.
     fn announced(self, text: &str) -> Self {
         let change_message = Some(message(text));
-        Self {
-            change_message,
-            ..self
-        }
+        Self { change_message, ..self }
     }
 
     fn time(self, date_style: &'static str) -> Self {
@@ -100,10 +97,7 @@ impl<'a> Fields<'a> {
         Self {
             header_fields: fields(vec![announced(door, t.door_changed)]),
             primary_fields: fields(vec![Field::new("event", t.event, &event.name)]),
-            secondary_fields: fields(vec![
-                announced(when, t.when_changed),
-                announced(venue, t.place_changed),
-            ]),
+            secondary_fields: fields(vec![announced(when, t.when_changed), announced(venue, t.place_changed)]),
             auxiliary_fields: fields(vec![
                 announced(section, t.section_changed),
                 announced(seat, t.seat_changed),

@@ -52,9 +52,7 @@ impl Pictures {
     }
 
     pub(super) fn files(&self) -> impl Iterator<Item = (&'static str, &[u8])> {
-        self.files
-            .iter()
-            .map(|(name, file)| (*name, file.as_slice()))
+        self.files.iter().map(|(name, file)| (*name, file.as_slice()))
     }
 }
 
@@ -77,9 +75,7 @@ fn icon(colours: Colours, side: u32) -> RgbaImage {
             is_ticket(place(x, right), place(y, down))
         });
         let share = inside.count() as f32 / (SAMPLES * SAMPLES) as f32;
-        let mix = |ground: u8, text: u8| {
-            (f32::from(ground) * (1.0 - share) + f32::from(text) * share).round() as u8
-        };
+        let mix = |ground: u8, text: u8| (f32::from(ground) * (1.0 - share) + f32::from(text) * share).round() as u8;
         let [red, green, blue] = [0, 1, 2].map(|at| mix(colours.ground[at], colours.text[at]));
         Rgba([red, green, blue, u8::MAX])
     })

@@ -64,7 +64,5 @@ pub(super) fn strings(own: &Labels, other: &Labels, texts: &[&str]) -> Vec<u8> {
 }
 
 fn escape(text: &str) -> String {
-    text.replace('\\', "\\\\")
-        .replace('"', "\\\"")
-        .replace('\n', "\\n")
+    text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n")
 }

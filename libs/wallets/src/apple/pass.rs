@@ -78,11 +78,7 @@ enum RelevantDate<'a> {
 }
 
 impl<'a> ApplePass<'a> {
-    pub(super) fn new(
-        certificate: &'a PassCertificate,
-        ticket: &'a Ticket,
-        design: &Design<'a>,
-    ) -> Self {
+    pub(super) fn new(certificate: &'a PassCertificate, ticket: &'a Ticket, design: &Design<'a>) -> Self {
         let event = &ticket.event;
         let colours = event.colours;
         let has_code = !ticket.is_void && ticket.changing.is_none();
@@ -92,19 +88,13 @@ impl<'a> ApplePass<'a> {
             message_encoding: "iso-8859-1",
             alt_text: &ticket.short_code,
         });
-        let relevant_date = event
-            .starts_at
-            .as_deref()
-            .filter(|_| event.intervals.is_none());
+        let relevant_date = event.starts_at.as_deref().filter(|_| event.intervals.is_none());
         let around = relevant_date.map(|date| RelevantDate::Around {
             date,
             relevant_date: date,
         });
         let intervals = event.intervals.iter().flatten();
-        let intervals = intervals.map(|[start_date, end_date]| RelevantDate::Interval {
-            start_date,
-            end_date,
-        });
+        let intervals = intervals.map(|[start_date, end_date]| RelevantDate::Interval { start_date, end_date });
         Self {
             format_version: 1,
             pass_type_identifier: certificate.pass_type(),

@@ -15,9 +15,7 @@ pub struct ServiceAccount {
 /// Why a key file cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub enum AccountError {
-    #[error(
-        "this is not the JSON key file of a service account, which Google Cloud creates under \"Keys\""
-    )]
+    #[error("this is not the JSON key file of a service account, which Google Cloud creates under \"Keys\"")]
     NotAnAccount,
     #[error("the file contains an unusable key: {0}")]
     Key(#[from] KeyError),

@@ -63,9 +63,7 @@ impl ServiceAccount {
             "iat": now_s,
             "exp": now_s + 3_600,
         }));
-        format!(
-            "grant_type=urn%3Aietf%3Aparams%3Aoauth%3Agrant-type%3Ajwt-bearer&assertion={assertion}"
-        )
+        format!("grant_type=urn%3Aietf%3Aparams%3Aoauth%3Agrant-type%3Ajwt-bearer&assertion={assertion}")
     }
 
     fn save_url(&self, payload: &Value, design: &Design<'_>, now_s: u64) -> String {

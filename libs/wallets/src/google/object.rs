@@ -105,13 +105,9 @@ pub(super) fn ticket(issuer: &str, ticket: &Ticket, design: &Design<'_>) -> (Val
             doors_open: event.doors_at.as_deref(),
             end: event.ends_at.as_deref(),
         }),
-        fine_print: Some(terms.as_str())
-            .filter(|terms| !terms.is_empty())
-            .map(text),
+        fine_print: Some(terms.as_str()).filter(|terms| !terms.is_empty()).map(text),
         hex_background_color: format!("#{red:02x}{green:02x}{blue:02x}"),
-        logo: design
-            .logo
-            .map(|uri| json!({ "sourceUri": { "uri": uri } })),
+        logo: design.logo.map(|uri| json!({ "sourceUri": { "uri": uri } })),
         confirmation_code_label: "ORDER_NUMBER",
         gate_label: "ENTRANCE",
     };
@@ -142,10 +138,7 @@ pub(super) fn ticket(issuer: &str, ticket: &Ticket, design: &Design<'_>) -> (Val
         reservation_info: json!({ "confirmationCode": ticket.order.name }),
         ticket_holder_name: &ticket.holder,
         ticket_type: ticket.kind.as_deref().map(text),
-        text_modules_data: ticket
-            .days
-            .as_ref()
-            .map(|days| json!([{ "id": "days", "body": days }])),
+        text_modules_data: ticket.days.as_ref().map(|days| json!([{ "id": "days", "body": days }])),
     };
     let object = with_id(issuer, &ticket.id, json!(object));
     (class, object)

@@ -5,8 +5,7 @@ use ledger::exchanges::ExchangeLink;
 use ledger::invoices::{Correction, ExactAmount, FurtherInvoice, Invoice, Issued, Reissue};
 use ledger::mail::{MailReason, OrderMail};
 use ledger::orders::{
-    ClosedOrder, OrderState, PassOwner, ProviderTime, RefusedOrder, SavedOrder, SavedOrderLeg,
-    SavedWant, SeatPrice,
+    ClosedOrder, OrderState, PassOwner, ProviderTime, RefusedOrder, SavedOrder, SavedOrderLeg, SavedWant, SeatPrice,
 };
 use ledger::payments::BuyerAction;
 use ledger::vouchers::VoucherUse;

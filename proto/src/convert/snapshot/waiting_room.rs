@@ -1,8 +1,7 @@
 use ledger::buyers::MailboxLink;
 use ledger::queue::{
-    BallotMails, Calls, Claim, ClosedRoster, CursorMark, EntryDetails, Exemption, GroupTag,
-    LostDraw, Mailbox, Pause, PublishedDraw, Rollback, SavedDraw, SavedWaitingRoom, Standing,
-    TurnClock,
+    BallotMails, Calls, Claim, ClosedRoster, CursorMark, EntryDetails, Exemption, GroupTag, LostDraw, Mailbox, Pause,
+    PublishedDraw, Rollback, SavedDraw, SavedWaitingRoom, Standing, TurnClock,
 };
 use ledger::seats::Stock;
 use ledger::snapshot::RosterPart;

@@ -23,9 +23,7 @@ impl OsEntropy {
             bytes: Box::new([0; POOL_BYTES]),
             used: POOL_BYTES,
         };
-        Self {
-            pool: Mutex::new(pool),
-        }
+        Self { pool: Mutex::new(pool) }
     }
 }
 
@@ -62,8 +60,7 @@ mod tests {
     fn no_random_bytes_are_returned_twice() {
         let entropy = OsEntropy::new();
         let draws = 3 * POOL_BYTES / 32 + 1;
-        let drawn: std::collections::BTreeSet<_> =
-            (0..draws).map(|_| entropy.next_32_bytes()).collect();
+        let drawn: std::collections::BTreeSet<_> = (0..draws).map(|_| entropy.next_32_bytes()).collect();
         assert_eq!(drawn.len(), draws);
         let mut large = vec![0; POOL_BYTES + 1];
         entropy.fill(&mut large);

@@ -3,10 +3,7 @@
 //! File operations block their thread. Code that must not be stalled by a disk runs them through the
 //! [`Spawner`].
 
-#![expect(
-    clippy::disallowed_methods,
-    reason = "the lint sends all other code to this port"
-)]
+#![expect(clippy::disallowed_methods, reason = "the lint sends all other code to this port")]
 
 mod disk;
 mod entropy;
@@ -57,9 +54,7 @@ struct OsClock {
 
 impl Clock for OsClock {
     fn now_ms(&self) -> u64 {
-        let since_epoch = SystemTime::now()
-            .duration_since(UNIX_EPOCH)
-            .unwrap_or_default();
+        let since_epoch = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
         u64::try_from(since_epoch.as_millis()).unwrap_or(u64::MAX)
     }
 

@@ -70,9 +70,8 @@ mod tests {
         assert!((0..5).any(|_| !is_own_user(from, to).unwrap()));
 
         let (client, listener) = (column(from), column(to));
-        let table = format!(
-            "0: {listener} {client} 01 0:0 0:0 0 1000 0 7\n1: {client} {listener} 01 0:0 0:0 0 33 0 8\n"
-        );
+        let table =
+            format!("0: {listener} {client} 01 0:0 0:0 0 1000 0 7\n1: {client} {listener} 01 0:0 0:0 0 33 0 8\n");
         assert_eq!(owner(table.as_bytes(), from, to).unwrap(), Some(33));
     }
 }

@@ -100,19 +100,12 @@ impl Tls {
     /// today.
     pub fn load(files: TlsFiles, name: &str, protocols: &[&str]) -> Result<Self, TlsError> {
         let shared = Shared::load(files, Some(name), &[protocols])?;
-        Ok(Self {
-            shared,
-            endpoint: 0,
-        })
+        Ok(Self { shared, endpoint: 0 })
     }
 
     /// Like [`Tls::load`], for two listeners with different protocols. [`Tls::reload`] of either reloads
     /// both.
-    pub fn load_both(
-        files: TlsFiles,
-        name: &str,
-        protocols: [&[&str]; 2],
-    ) -> Result<[Self; 2], TlsError> {
+    pub fn load_both(files: TlsFiles, name: &str, protocols: [&[&str]; 2]) -> Result<[Self; 2], TlsError> {
         let shared = Shared::load(files, Some(name), &protocols)?;
         Ok([0, 1].map(|endpoint| Self {
             shared: shared.clone(),
@@ -124,10 +117,7 @@ impl Tls {
     /// certificate.
     pub fn load_client(files: TlsFiles, protocols: &[&str]) -> Result<Self, TlsError> {
         let shared = Shared::load(files, None, &[protocols])?;
-        Ok(Self {
-            shared,
-            endpoint: 0,
-        })
+        Ok(Self { shared, endpoint: 0 })
     }
 
     /// Reads the files again and returns whether they had changed. New connections use the new certificates.
@@ -186,11 +176,7 @@ impl Tls {
 }
 
 impl Shared {
-    fn load(
-        files: TlsFiles,
-        name: Option<&str>,
-        protocols: &[&[&str]],
-    ) -> Result<Arc<Self>, TlsError> {
+    fn load(files: TlsFiles, name: Option<&str>, protocols: &[&[&str]]) -> Result<Arc<Self>, TlsError> {
         let bytes = |alpn: &&[&str]| alpn.iter().map(|p| p.as_bytes().to_vec()).collect();
         let protocols: Vec<Vec<Vec<u8>>> = protocols.iter().map(bytes).collect();
         let loaded = read(&files, name, &protocols)?;
@@ -203,11 +189,7 @@ impl Shared {
     }
 }
 
-fn read(
-    files: &TlsFiles,
-    name: Option<&str>,
-    protocols: &[Vec<Vec<u8>>],
-) -> Result<Loaded, TlsError> {
+fn read(files: &TlsFiles, name: Option<&str>, protocols: &[Vec<Vec<u8>>]) -> Result<Loaded, TlsError> {
     let ca = contents(&files.ca)?;
     let cert = contents(&files.cert)?;
     let key = contents(&files.key)?;
@@ -223,8 +205,7 @@ fn read(
     let roots = Arc::new(roots);
     let chain = certificates(&files.cert, &cert)?;
     let own_expiry = chain.first().and_then(not_after);
-    let private =
-        PrivateKeyDer::from_pem_slice(&key).map_err(|error| bad_file(&files.key, error))?;
+    let private = PrivateKeyDer::from_pem_slice(&key).map_err(|error| bad_file(&files.key, error))?;
 
     #[allow(
         deprecated,
@@ -294,9 +275,7 @@ fn verify_own(
     let server_name = ServerName::try_from(name.to_owned());
     let server_name = server_name.map_err(|error| unusable(error.to_string()))?;
     let verifier = Verifier::new(roots, provider).map_err(unusable)?;
-    let (own, intermediates) = chain
-        .split_first()
-        .expect("`certificates` refuses files without one");
+    let (own, intermediates) = chain.split_first().expect("`certificates` refuses files without one");
     verifier
         .verify_server_cert(own, intermediates, &server_name, &[], UnixTime::now())
         .map(|_| ())

@@ -20,15 +20,9 @@ pub fn role_name(cluster: u128, role: &str) -> String {
 
 /// For the name of a node, that of the [first node](crate::node_id::first) on its host.
 pub(super) fn first_name(name: &str) -> Option<String> {
-    let (node, cluster) = name
-        .strip_prefix("node-")?
-        .strip_suffix(".usher")?
-        .split_once('.')?;
+    let (node, cluster) = name.strip_prefix("node-")?.strip_suffix(".usher")?.split_once('.')?;
     let cluster = u128::from_str_radix(cluster, 16).ok()?;
-    Some(node_name(
-        cluster,
-        crate::node_id::first(node.parse().ok()?),
-    ))
+    Some(node_name(cluster, crate::node_id::first(node.parse().ok()?)))
 }
 
 pub(super) fn has_name(certificate: &CertificateDer<'_>, name: &str) -> bool {

@@ -15,10 +15,7 @@ use super::names::{first_name, has_name};
 pub(super) struct Verifier(Arc<WebPkiServerVerifier>);
 
 impl Verifier {
-    pub(super) fn new(
-        roots: &Arc<RootCertStore>,
-        provider: &Arc<CryptoProvider>,
-    ) -> Result<Self, String> {
+    pub(super) fn new(roots: &Arc<RootCertStore>, provider: &Arc<CryptoProvider>) -> Result<Self, String> {
         let builder = WebPkiServerVerifier::builder_with_provider(roots.clone(), provider.clone());
         builder.build().map(Self).map_err(|error| error.to_string())
     }
@@ -35,13 +32,8 @@ impl ServerCertVerifier for Verifier {
     ) -> Result<ServerCertVerified, Error> {
         let first = first_name(&name.to_str()).filter(|first| has_name(own, first));
         let first = first.and_then(|first| ServerName::try_from(first).ok());
-        self.0.verify_server_cert(
-            own,
-            intermediates,
-            first.as_ref().unwrap_or(name),
-            ocsp,
-            now,
-        )
+        self.0
+            .verify_server_cert(own, intermediates, first.as_ref().unwrap_or(name), ocsp, now)
     }
 
     fn verify_tls12_signature(
@@ -50,8 +42,7 @@ impl ServerCertVerifier for Verifier {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        self.0
-            .verify_tls12_signature(message, certificate, signature)
+        self.0.verify_tls12_signature(message, certificate, signature)
     }
 
     fn verify_tls13_signature(
@@ -60,8 +51,7 @@ impl ServerCertVerifier for Verifier {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        self.0
-            .verify_tls13_signature(message, certificate, signature)
+        self.0.verify_tls13_signature(message, certificate, signature)
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {

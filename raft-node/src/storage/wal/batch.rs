@@ -51,10 +51,7 @@ pub(super) struct Write {
 impl Request {
     /// Completes the request with the error of a closed log.
     pub(super) fn fail_closed(self) {
-        if let Self::Write(Write {
-            done: Some(done), ..
-        }) = self
-        {
+        if let Self::Write(Write { done: Some(done), .. }) = self {
             done(Err(closed()));
         }
     }

@@ -29,11 +29,7 @@ pub(super) struct NewSegment<'a> {
 
 impl NewSegment<'_> {
     /// Creates the segment, from a spare if there is one. It is durable on return.
-    pub(super) async fn create(
-        &self,
-        disk: &dyn Disk,
-        spare: Option<u64>,
-    ) -> io::Result<OpenSegment> {
+    pub(super) async fn create(&self, disk: &dyn Disk, spare: Option<u64>) -> io::Result<OpenSegment> {
         let sequence = self.sequence;
         let mut head = self.encode_checkpoints()?;
         // After the first record, a seal and a sync mark must still fit.
@@ -87,8 +83,7 @@ impl NewSegment<'_> {
     fn encode_checkpoints(&self) -> io::Result<BytesMut> {
         let mut head = BytesMut::zeroed(HEADER_BYTES);
         for (group, log) in self.groups {
-            let offset = u32::try_from(head.len())
-                .map_err(|_| io::Error::from(io::ErrorKind::FileTooLarge))?;
+            let offset = u32::try_from(head.len()).map_err(|_| io::Error::from(io::ErrorKind::FileTooLarge))?;
             let location = Location {
                 segment: self.sequence,
                 offset,

@@ -121,10 +121,7 @@ impl GroupWal {
     /// there are no more.
     pub(crate) fn last_beyond(&self, keep: u64) -> Option<u64> {
         let log = self.log.lock();
-        let mut excess = self
-            .bytes()
-            .checked_sub(keep)
-            .filter(|excess| *excess > 0)?;
+        let mut excess = self.bytes().checked_sub(keep).filter(|excess| *excess > 0)?;
         let beyond = log.items().find(|(_, entry)| {
             excess = excess.saturating_sub(entry.bytes());
             excess == 0
@@ -134,11 +131,7 @@ impl GroupWal {
 
     /// The entries of `range` that are in the log. Stops before the payloads exceed `bytes_max`, but returns
     /// at least one entry if there is one.
-    pub(crate) fn read(
-        &self,
-        range: impl RangeBounds<u64>,
-        bytes_max: usize,
-    ) -> Vec<(EntryId, Bytes)> {
+    pub(crate) fn read(&self, range: impl RangeBounds<u64>, bytes_max: usize) -> Vec<(EntryId, Bytes)> {
         let log = self.log.lock();
         let from = match range.start_bound() {
             Bound::Included(index) => *index,
@@ -181,11 +174,7 @@ impl GroupWal {
     /// # Errors
     /// The entries do not follow the log; `done` is not called. `done` receives an error when the entries may
     /// or may not survive a restart.
-    pub(crate) fn append(
-        &self,
-        entries: Vec<(EntryId, Bytes)>,
-        done: Completion,
-    ) -> io::Result<()> {
+    pub(crate) fn append(&self, entries: Vec<(EntryId, Bytes)>, done: Completion) -> io::Result<()> {
         let mut log = self.log.lock();
         let mut records = Vec::with_capacity(entries.len());
         for (id, payload) in entries {
@@ -242,13 +231,7 @@ impl GroupWal {
         self.log.appended.receiver()
     }
 
-    fn send(
-        &self,
-        records: Vec<Record>,
-        committed: Option<EntryId>,
-        durable: bool,
-        done: Option<Completion>,
-    ) {
+    fn send(&self, records: Vec<Record>, committed: Option<EntryId>, durable: bool, done: Option<Completion>) {
         let write = Write {
             group: self.group,
             records,

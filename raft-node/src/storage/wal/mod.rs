@@ -106,9 +106,7 @@ impl Wal {
         )
         .await?;
         let (requests, queue) = mpsc::unbounded();
-        platform
-            .spawner
-            .spawn_io("wal", Box::pin(writer.run(queue, lock)));
+        platform.spawner.spawn_io("wal", Box::pin(writer.run(queue, lock)));
         Ok(Self {
             files: LogFiles {
                 disk: platform.disk.clone(),

@@ -150,9 +150,7 @@ impl Record {
 
     fn body_size(&self) -> usize {
         match self {
-            Self::Entry { payload, .. } | Self::Rewrite { payload, .. } => {
-                ENTRY_ID_BYTES + payload.len()
-            }
+            Self::Entry { payload, .. } | Self::Rewrite { payload, .. } => ENTRY_ID_BYTES + payload.len(),
             Self::Vote(vote) => vote.encoded_len(),
             Self::Truncate(id) | Self::Committed(id) => Bound { id: *id }.encoded_len(),
             Self::Purge(id) => id.encoded_len(),
@@ -176,20 +174,11 @@ impl Record {
     }
 
     /// Appends the encoded record to `out`. It is valid only at `location`.
-    pub(crate) fn encode(
-        &self,
-        group: u32,
-        location: Location,
-        synced_upto: u32,
-        out: &mut BytesMut,
-    ) {
+    pub(crate) fn encode(&self, group: u32, location: Location, synced_upto: u32, out: &mut BytesMut) {
         const GROWS: &str = "a `BytesMut` grows as needed";
         let start = out.len();
         out.reserve(self.size());
-        out.put_u32_le(
-            u32::try_from(self.body_size())
-                .expect("the writer refuses entries that no segment can hold"),
-        );
+        out.put_u32_le(u32::try_from(self.body_size()).expect("the writer refuses entries that no segment can hold"));
         out.put_u32_le(0);
         out.put_u8(self.kind());
         out.put_bytes(0, 3);
@@ -250,16 +239,13 @@ pub(crate) fn parse(segment: &Bytes, location: Location) -> Parsed {
     if frame.iter().all(|byte| *byte == 0) {
         return Parsed::Unwritten;
     }
-    let word =
-        |at: usize| u32::from_le_bytes([frame[at], frame[at + 1], frame[at + 2], frame[at + 3]]);
+    let word = |at: usize| u32::from_le_bytes([frame[at], frame[at + 1], frame[at + 2], frame[at + 3]]);
     let end = (start + FRAME_BYTES).saturating_add(word(0) as usize);
     let kind = frame[8];
     if kind == 0 || end > segment.len() {
         return Parsed::Invalid;
     }
-    if checksum(location, &frame[..4], &segment[start + 8..end]) != word(4)
-        && !planted!(ChecksumIgnored)
-    {
+    if checksum(location, &frame[..4], &segment[start + 8..end]) != word(4) && !planted!(ChecksumIgnored) {
         return Parsed::Invalid;
     }
     let (group, synced_upto) = (word(12), word(16));

@@ -18,9 +18,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use probes::planted;
 
-use super::record::{
-    self, ALIGN_BYTES, EntryId, FRAME_BYTES, Location, Parsed, Record, group_hint, parse,
-};
+use super::record::{self, ALIGN_BYTES, EntryId, FRAME_BYTES, Location, Parsed, Record, group_hint, parse};
 use super::segment::{self, HEADER_BYTES, Header, Name, ZERO_CHUNK_BYTES};
 use crate::platform::Disk;
 use crate::platform::disk::File;
@@ -66,20 +64,12 @@ pub(crate) struct Recovered {
 type Replay = BTreeMap<u32, GroupLog<Option<RecoveredEntry>>>;
 
 /// Reads the log, which must belong to `identity`. The result is empty when the directory has no segments.
-pub(crate) async fn recover(
-    disk: &dyn Disk,
-    identity: Identity,
-) -> Result<Recovered, StorageError> {
+pub(crate) async fn recover(disk: &dyn Disk, identity: Identity) -> Result<Recovered, StorageError> {
     let names = attempt("list", segment::DIRECTORY, disk.list(segment::DIRECTORY)).await?;
     if !names.is_empty() {
         // If the previous process was killed before it synced the directory, a power cut could still undo its
         // renames.
-        attempt(
-            "sync",
-            segment::DIRECTORY,
-            disk.sync_dir(segment::DIRECTORY),
-        )
-        .await?;
+        attempt("sync", segment::DIRECTORY, disk.sync_dir(segment::DIRECTORY)).await?;
     }
     let (mut sequences, mut spares) = (Vec::new(), Vec::new());
     for name in &names {
@@ -125,9 +115,7 @@ pub(crate) async fn recover(
                 rewrite_durably(&*file, &path, contents).await?;
             }
             SegmentEnd::Sealed => {}
-            SegmentEnd::Open(offset) if is_last => {
-                open = Some(reopen(disk, &path, &contents, &header, offset).await?)
-            }
+            SegmentEnd::Open(offset) if is_last => open = Some(reopen(disk, &path, &contents, &header, offset).await?),
             SegmentEnd::Open(offset) => {
                 let group = group_hint(&contents, offset);
                 return Err(StorageError::damaged(
@@ -167,22 +155,17 @@ fn replay_segment(
     loop {
         match parse(contents, location(header, offset)) {
             Parsed::Valid {
-                record: Record::Sealed,
-                ..
+                record: Record::Sealed, ..
             } => return Ok(SegmentEnd::Sealed),
             Parsed::Valid {
-                group,
-                record,
-                bytes,
-                ..
+                group, record, bytes, ..
             } => {
                 apply(replay, group, record, header.sequence, is_first)
                     .map_err(|reason| StorageError::damaged(path, offset, Some(group), reason))?;
                 offset += bytes;
             }
             Parsed::Unknown { group, kind } => {
-                let reason =
-                    format!("a record of kind {kind} is intact, but this release cannot decode it");
+                let reason = format!("a record of kind {kind} is intact, but this release cannot decode it");
                 return Err(StorageError::damaged(path, offset, Some(group), reason));
             }
             Parsed::Unwritten | Parsed::Invalid => break,
@@ -201,9 +184,7 @@ fn replay_segment(
         if let Parsed::Valid { synced_upto, .. } = parse(contents, location(header, later))
             && synced_upto as usize > offset
         {
-            let reason = format!(
-                "a record cannot be read, and one at offset {later} was written after it was durable"
-            );
+            let reason = format!("a record cannot be read, and one at offset {later} was written after it was durable");
             return Err(StorageError::damaged(
                 path,
                 offset,
@@ -223,9 +204,7 @@ fn end_of_data(contents: &[u8]) -> usize {
     while let Some(before) = rest.strip_suffix(&ZEROS) {
         rest = before;
     }
-    rest.iter()
-        .rposition(|byte| *byte != 0)
-        .map_or(0, |at| at + 1)
+    rest.iter().rposition(|byte| *byte != 0).map_or(0, |at| at + 1)
 }
 
 fn location(header: &Header, offset: usize) -> Location {
@@ -236,13 +215,7 @@ fn location(header: &Header, offset: usize) -> Location {
 }
 
 /// Replays one record. The error explains why no writer can have produced it.
-fn apply(
-    replay: &mut Replay,
-    group: u32,
-    record: Record,
-    segment: u64,
-    is_first: bool,
-) -> Result<(), String> {
+fn apply(replay: &mut Replay, group: u32, record: Record, segment: u64, is_first: bool) -> Result<(), String> {
     if let Record::Checkpoint(checkpoint) = &record {
         return match replay.get(&group) {
             None if is_first => {
@@ -270,10 +243,7 @@ fn apply(
             let existing = log
                 .get_mut(id.index)
                 .ok_or_else(|| format!("entry {} is copied, but not in the log", id.index))?;
-            if existing
-                .as_ref()
-                .is_some_and(|existing| existing.term != id.term)
-            {
+            if existing.as_ref().is_some_and(|existing| existing.term != id.term) {
                 return Err(format!("entry {} is copied with another term", id.index));
             }
             *existing = recovered(id, &payload);

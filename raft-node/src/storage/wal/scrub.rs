@@ -87,12 +87,7 @@ impl LogFiles {
     }
 
     /// Checks the records up to the seal, or up to `synced` in the open segment. What follows may be in flux.
-    fn verify_contents(
-        &self,
-        sequence: u64,
-        contents: &Bytes,
-        synced: Option<u32>,
-    ) -> io::Result<()> {
+    fn verify_contents(&self, sequence: u64, contents: &Bytes, synced: Option<u32>) -> io::Result<()> {
         let header = Header::decode(&segment::path(sequence), contents).ok();
         if header.is_none_or(|it| (it.sequence, it.identity) != (sequence, self.identity)) {
             return Err(damage("the header is wrong"));
@@ -102,8 +97,7 @@ impl LogFiles {
             let segment = sequence;
             match parse(contents, Location { segment, offset }) {
                 Parsed::Valid {
-                    record: Record::Sealed,
-                    ..
+                    record: Record::Sealed, ..
                 } => break,
                 Parsed::Valid { bytes, .. } => offset += bytes as u32,
                 _ => return Err(damage(format!("no valid record is at offset {offset}"))),
@@ -115,9 +109,7 @@ impl LogFiles {
     async fn inspect(&self, damaged: Option<u64>) -> io::Result<Extent> {
         let (answer, answered) = oneshot::channel();
         let request = Request::Inspect(Inspection { damaged, answer });
-        self.requests
-            .unbounded_send(request)
-            .map_err(|_| closed())?;
+        self.requests.unbounded_send(request).map_err(|_| closed())?;
         answered.await.unwrap_or_else(|_| Err(closed()))
     }
 }

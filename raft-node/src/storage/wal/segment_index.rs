@@ -64,8 +64,7 @@ impl SegmentIndex {
 
     pub(super) fn add_segment(&mut self, sequence: u64, size: u32) {
         let size = u64::from(size);
-        self.segments
-            .insert(sequence, SegmentUsage { size, live: 0 });
+        self.segments.insert(sequence, SegmentUsage { size, live: 0 });
     }
 
     /// Applies a record that is written to `segment`.

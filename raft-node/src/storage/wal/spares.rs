@@ -166,11 +166,7 @@ impl SpareSegments {
 }
 
 /// Creates a spare of any size at once, durably, and deletes it again when that fails.
-pub(super) async fn create_zeroed(
-    disk: &dyn Disk,
-    number: u64,
-    size: usize,
-) -> io::Result<Arc<dyn File>> {
+pub(super) async fn create_zeroed(disk: &dyn Disk, number: u64, size: usize) -> io::Result<Arc<dyn File>> {
     let created = async {
         let file = create_empty(disk, number).await?;
         let mut offset = 0;

@@ -78,13 +78,7 @@ impl Writer {
     ) -> Result<Self, StorageError> {
         let segment_bytes = options.segment_bytes;
         let mut index = SegmentIndex::new(&recovered);
-        let mut spares = SpareSegments::open(
-            disk.clone(),
-            disk_space.clone(),
-            segment_bytes,
-            recovered.spares,
-        )
-        .await?;
+        let mut spares = SpareSegments::open(disk.clone(), disk_space.clone(), segment_bytes, recovered.spares).await?;
         let open = match recovered.open {
             Some(open) => open,
             None => {
@@ -129,11 +123,7 @@ impl Writer {
 
     /// Serves requests until one of them is [`Request::Stop`] or all senders are dropped. Drops `lock`, the
     /// directory's lock, at the very end.
-    pub(super) async fn run(
-        mut self,
-        mut queue: mpsc::UnboundedReceiver<Request>,
-        lock: Box<dyn Send + Sync>,
-    ) {
+    pub(super) async fn run(mut self, mut queue: mpsc::UnboundedReceiver<Request>, lock: Box<dyn Send + Sync>) {
         let mut failure: Option<Failure> = None;
         let mut stop = None;
         while stop.is_none() {
@@ -213,11 +203,7 @@ impl Writer {
     }
 
     /// Answers an [`Inspection`]. A failed step of a replacement is a failed write like any other.
-    async fn inspect(
-        &mut self,
-        damaged: Option<u64>,
-        failure: &mut Option<Failure>,
-    ) -> io::Result<Extent> {
+    async fn inspect(&mut self, damaged: Option<u64>, failure: &mut Option<Failure>) -> io::Result<Extent> {
         if let Some(sequence) = damaged.filter(|_| failure.is_none()) {
             // The remaining space is for votes and for the entries of started orders.
             if self.disk_space.level() != SpaceLevel::Ample {
@@ -292,9 +278,7 @@ impl Writer {
         let Some(written) = self.index.groups.get(&group) else {
             return Ok(());
         };
-        let covered = written
-            .last
-            .is_some_and(|last| last.index >= committed.index);
+        let covered = written.last.is_some_and(|last| last.index >= committed.index);
         if written.committed == Some(committed) || !covered {
             return Ok(());
         }
@@ -305,9 +289,7 @@ impl Writer {
     pub(super) async fn put(&mut self, group: u32, record: Record) -> io::Result<()> {
         let size = record.size();
         // Space for the seal is always left.
-        if self.open.written as usize + self.buffer.len() + size + FRAME_BYTES
-            > self.open.size as usize
-        {
+        if self.open.written as usize + self.buffer.len() + size + FRAME_BYTES > self.open.size as usize {
             self.begin_segment(size).await?;
         }
         record.encode(group, self.location(), self.synced, &mut self.buffer);
@@ -317,8 +299,7 @@ impl Writer {
 
     /// Where the next record goes.
     fn location(&self) -> Location {
-        let buffered =
-            u32::try_from(self.buffer.len()).expect("the buffer is smaller than the segment");
+        let buffered = u32::try_from(self.buffer.len()).expect("the buffer is smaller than the segment");
         Location {
             segment: self.open.sequence,
             offset: self.open.written + buffered,
@@ -337,9 +318,7 @@ impl Writer {
             let count = u32::try_from(bytes.len()).expect("the buffer is smaller than the segment");
             self.write(bytes).await?;
             self.open.written += count;
-            self.counters
-                .bytes
-                .fetch_add(u64::from(count), Ordering::Relaxed);
+            self.counters.bytes.fetch_add(u64::from(count), Ordering::Relaxed);
         }
         if !durable || self.synced == self.open.written {
             return Ok(());

@@ -34,12 +34,7 @@ pub(super) async fn keep_connected(shared: Arc<Shared>) {
             Ok(()) => backoff = BACKOFF_MIN,
             Err(NotConnected { text, refused }) => {
                 shared.note_refused(refused);
-                tracing::debug!(
-                    peer = shared.peer,
-                    address,
-                    error = text,
-                    "cannot connect to a peer"
-                );
+                tracing::debug!(peer = shared.peer, address, error = text, "cannot connect to a peer");
                 shared.state().connect_error = Some(text);
             }
         }
@@ -77,10 +72,7 @@ async fn watch_silence(shared: &Shared) {
             tracing::debug!(%error, "an idle link was not probed");
         }
         if state.quiet_ticks == ABANDON_TICKS {
-            for (_, (_, waiting)) in state
-                .waiting
-                .extract_if(.., |_, (kind, _)| *kind == Kind::Propose)
-            {
+            for (_, (_, waiting)) in state.waiting.extract_if(.., |_, (kind, _)| *kind == Kind::Propose) {
                 // Fails when the deadline has just passed.
                 let _ = waiting.send(Err(CallError::Lost(shared.peer)));
             }
@@ -145,8 +137,7 @@ async fn connect_once(shared: &Arc<Shared>, address: &str) -> Result<(), NotConn
 
 /// The endpoint of a peer, with the settings of links and snapshots.
 pub(crate) fn endpoint(address: &str) -> Result<Endpoint, String> {
-    let endpoint =
-        Endpoint::from_shared(format!("http://{address}")).map_err(|error| error.to_string())?;
+    let endpoint = Endpoint::from_shared(format!("http://{address}")).map_err(|error| error.to_string())?;
     Ok(endpoint
         .connect_timeout(CONNECT_TIMEOUT)
         .tcp_nodelay(true)

@@ -250,21 +250,13 @@ impl Link {
     }
 
     /// Queues a request and returns at once. Requests are sent in the order of these calls.
-    pub(crate) fn start(
-        &self,
-        group: u32,
-        kind: Kind,
-        payload: Bytes,
-        deadline: Duration,
-    ) -> Result<Call, CallError> {
+    pub(crate) fn start(&self, group: u32, kind: Kind, payload: Bytes, deadline: Duration) -> Result<Call, CallError> {
         let mut state = self.shared.state();
         // What is not sent can go to the next leader. Consensus has timeouts of its own.
         if state.quiet_ticks >= SILENT_TICKS && !kind.is_consensus() {
             return Err(CallError::Unreachable(self.peer));
         }
-        let request = self
-            .shared
-            .send(&mut state, group, kind, payload, deadline)?;
+        let request = self.shared.send(&mut state, group, kind, payload, deadline)?;
         let (sender, receiver) = oneshot::channel();
         state.waiting.insert(request, (kind, sender));
         Ok(Call {

@@ -8,11 +8,7 @@ use crate::config::NodeConfig;
 use crate::platform::tls::ClientCertificate;
 use crate::transport::peer::peer_server::Peer;
 
-pub(crate) async fn connect(
-    endpoint: Endpoint,
-    _: &NodeConfig,
-    _: u64,
-) -> Result<Channel, NotConnected> {
+pub(crate) async fn connect(endpoint: Endpoint, _: &NodeConfig, _: u64) -> Result<Channel, NotConnected> {
     let connected = endpoint.connect().await;
     connected.map_err(|error| NotConnected::because(&error))
 }

@@ -32,11 +32,7 @@ const FAILURE_LOG_INTERVAL: Duration = Duration::from_secs(60);
 const PENDING_RESETS_MAX: usize = 16_384;
 
 /// Connects to a node. With TLS, the certificate must be that of `node`.
-pub(crate) async fn connect(
-    endpoint: Endpoint,
-    config: &NodeConfig,
-    node: u64,
-) -> Result<Channel, NotConnected> {
+pub(crate) async fn connect(endpoint: Endpoint, config: &NodeConfig, node: u64) -> Result<Channel, NotConnected> {
     let Some(tls) = &config.tls else {
         let connected = endpoint.connect().await;
         return connected.map_err(|error| NotConnected::because(&error));
@@ -47,18 +43,14 @@ pub(crate) async fn connect(
     let dial = move |address: Uri| {
         let (connector, name) = (connector.clone(), name.clone());
         async move {
-            let host = address
-                .authority()
-                .map_or("", |authority| authority.as_str());
+            let host = address.authority().map_or("", |authority| authority.as_str());
             let stream = TcpStream::connect(host).await?;
             stream.set_nodelay(true)?;
             let secured = connector.connect(name, stream).await?;
             Ok::<_, io::Error>(TokioIo::new(secured))
         }
     };
-    let connected = endpoint
-        .connect_with_connector(tower::service_fn(dial))
-        .await;
+    let connected = endpoint.connect_with_connector(tower::service_fn(dial)).await;
     connected.map_err(|error| NotConnected::because(&error))
 }
 
@@ -100,9 +92,7 @@ pub(crate) async fn serve(
 }
 
 /// Connections of this process's user and of root. Others are closed.
-fn of_own_user(
-    listener: TcpListener,
-) -> impl Stream<Item = io::Result<TcpStream>> + Send + 'static {
+fn of_own_user(listener: TcpListener) -> impl Stream<Item = io::Result<TcpStream>> + Send + 'static {
     let state = (listener, None::<Instant>);
     futures::stream::unfold(state, |(listener, mut logged_at)| async move {
         loop {
@@ -136,19 +126,13 @@ async fn accept_own_user(listener: &TcpListener) -> io::Result<TcpStream> {
 }
 
 /// Connections with a completed TLS handshake.
-fn secured(
-    listener: TcpListener,
-    tls: Arc<Tls>,
-) -> impl Stream<Item = io::Result<TlsConnection>> + Send + 'static {
+fn secured(listener: TcpListener, tls: Arc<Tls>) -> impl Stream<Item = io::Result<TlsConnection>> + Send + 'static {
     let (sender, receiver) = mpsc::channel(HANDSHAKES_MAX);
     let accepting = Task::spawn(accept_all(listener, tls, sender));
-    futures::stream::unfold(
-        (receiver, accepting),
-        |(mut receiver, accepting)| async move {
-            let secured = receiver.recv().await?;
-            Some((Ok(secured), (receiver, accepting)))
-        },
-    )
+    futures::stream::unfold((receiver, accepting), |(mut receiver, accepting)| async move {
+        let secured = receiver.recv().await?;
+        Some((Ok(secured), (receiver, accepting)))
+    })
 }
 
 async fn accept_all(listener: TcpListener, tls: Arc<Tls>, sender: mpsc::Sender<TlsConnection>) {

@@ -94,9 +94,7 @@ impl ProcessView {
         let up: Option<f64> = read("/proc/uptime").and_then(|text| first(&text));
         let begun = ticks(&stat, 22).map(|ticks| ticks / TICKS_PER_SECOND);
         let used = ticks(&stat, 14).zip(ticks(&stat, 15));
-        let open = limits
-            .lines()
-            .find_map(|line| line.strip_prefix("Max open files"));
+        let open = limits.lines().find_map(|line| line.strip_prefix("Max open files"));
         Self {
             pid: std::process::id(),
             uptime_s: up.zip(begun).map(|(up, begun)| (up - begun).max(0.0)),
@@ -148,9 +146,7 @@ impl FilesView {
         let mut entries: Vec<_> = entries.flatten().collect();
         // The feed can have more files than are listed, and must not displace the log and the snapshots.
         entries.sort_by_key(|entry| entry.file_name() == "feed");
-        let has_blobs = BlobKind::ALL
-            .iter()
-            .any(|kind| dir == root.join(kind.directory()));
+        let has_blobs = BlobKind::ALL.iter().any(|kind| dir == root.join(kind.directory()));
         for entry in entries {
             let path = entry.path();
             // Links are not followed: they may lead out of the directory.
@@ -192,10 +188,7 @@ mod tests {
         assert_eq!(ticks(stat, 14).zip(ticks(stat, 15)), Some((250.0, 50.0)));
         assert_eq!(ticks(stat, 22), Some(12345.0));
         assert_eq!(ticks("", 22), None);
-        assert_eq!(
-            field("VmHWM:\t 12 kB\nVmRSS:\t 10 kB\n", "VmRSS:"),
-            Some(10)
-        );
+        assert_eq!(field("VmHWM:\t 12 kB\nVmRSS:\t 10 kB\n", "VmRSS:"), Some(10));
         assert_eq!(field("VmRSS: much\n", "VmRSS:"), None);
     }
 

@@ -40,8 +40,7 @@ pub(super) fn router(admin: &Admin) -> Router {
 
 async fn facts(State(debug): State<Arc<Debug>>) -> Response {
     // Listing the data directory may take long.
-    let facts =
-        tokio::task::spawn_blocking(move || FactsView::read(&debug.config, &debug.redactor));
+    let facts = tokio::task::spawn_blocking(move || FactsView::read(&debug.config, &debug.redactor));
     match facts.await {
         Ok(facts) => Json(facts).into_response(),
         Err(error) => {

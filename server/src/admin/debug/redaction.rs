@@ -39,9 +39,10 @@ impl Redactor {
     }
 
     pub(super) fn redact(&self, text: &str) -> String {
-        let text = self.0.iter().fold(text.to_owned(), |text, secret| {
-            text.replace(secret.as_str(), REDACTED)
-        });
+        let text = self
+            .0
+            .iter()
+            .fold(text.to_owned(), |text, secret| text.replace(secret.as_str(), REDACTED));
         redact_credentials(&text)
     }
 }
@@ -72,9 +73,7 @@ fn url_credentials(url: &str) -> Vec<&str> {
     let query = rest.split_once('?').map(|(_, query)| query);
     let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
     let user = authority.rsplit_once('@').map(|(user, _)| user);
-    let password = user
-        .and_then(|user| user.split_once(':'))
-        .map(|(_, word)| word);
+    let password = user.and_then(|user| user.split_once(':')).map(|(_, word)| word);
     [user, password, query].into_iter().flatten().collect()
 }
 
@@ -149,14 +148,8 @@ mod tests {
                 &*format!("by {key}, twice: {key}"),
                 "by usher_0123456789abcdef_<redacted>, twice: usher_0123456789abcdef_<redacted>",
             ),
-            (
-                "usher_raft_term{group=\"1\"} 2",
-                "usher_raft_term{group=\"1\"} 2",
-            ),
-            (
-                "Bearer eyJhbGciOi.eyJzdWIi.c2ln-_, and on",
-                "Bearer <redacted>, and on",
-            ),
+            ("usher_raft_term{group=\"1\"} 2", "usher_raft_term{group=\"1\"} 2"),
+            ("Bearer eyJhbGciOi.eyJzdWIi.c2ln-_, and on", "Bearer <redacted>, and on"),
             ("usher_ab12_0123456789abcdef01", "usher_ab12_<redacted>"),
             ("eyJ is no token", "eyJ is no token"),
         ];

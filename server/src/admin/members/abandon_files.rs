@@ -10,12 +10,7 @@ use crate::admin::{Admin, problem};
 use crate::membership::{READINESS_LIMITS, apply_step, last_replica_removal};
 
 /// Takes the one step that the placement reconciler defers. The reconciler then finishes the removal.
-pub(super) async fn remove(
-    admin: &Admin,
-    entry: &AuditEntry,
-    node: u64,
-    options: ChangeOptions,
-) -> Response {
+pub(super) async fn remove(admin: &Admin, entry: &AuditEntry, node: u64, options: ChangeOptions) -> Response {
     let observed = match observe(admin).await {
         Ok(observed) => observed,
         Err(response) => return response,
@@ -23,8 +18,7 @@ pub(super) async fn remove(
     let step = last_replica_removal(node);
     let plan = next_steps(&observed.registry, &observed.groups, READINESS_LIMITS);
     if !plan.steps.contains(&step) {
-        let detail =
-            format!("no removal of node {node} waits only for files; see `usher cluster members`");
+        let detail = format!("no removal of node {node} waits only for files; see `usher cluster members`");
         return problem(StatusCode::CONFLICT, "PLAN_BLOCKED", detail);
     }
     // The command changes nothing any more. It records the decision in the audit log.

@@ -79,10 +79,7 @@ pub(super) async fn change_observed(
     }
 }
 
-fn apply_to_copy(
-    observed: &ClusterObservation,
-    command: &CatalogueCommand,
-) -> Result<Registry, CatalogueRejection> {
+fn apply_to_copy(observed: &ClusterObservation, command: &CatalogueCommand) -> Result<Registry, CatalogueRejection> {
     let (shards, registry) = (observed.shards, observed.registry.clone());
     let mut copy = Catalogue::with_registry(shards, registry).at_version(observed.version);
     copy.apply(command)?;

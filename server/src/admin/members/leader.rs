@@ -32,9 +32,7 @@ pub(in crate::admin) async fn move_leader(
     let MoveLeaderRequest { group, to } = request;
     let entry = identity.audit_entry("leader.move", format!("group {group} to node {to}"));
     let not_moved = |detail| problem(StatusCode::CONFLICT, "LEADER_NOT_MOVED", detail);
-    let response = |done: bool| {
-        Json(serde_json::json!({ "group": group, "leader": to, "done": done })).into_response()
-    };
+    let response = |done: bool| Json(serde_json::json!({ "group": group, "leader": to, "done": done })).into_response();
     if options.dry_run || !options.anyway {
         let observed = match observe(&admin).await {
             Ok(observed) => observed,

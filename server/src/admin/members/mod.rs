@@ -91,13 +91,7 @@ pub(super) async fn add(
     };
     // The node need not run yet.
     let anyway = true;
-    change(
-        &admin,
-        &entry,
-        &command,
-        ChangeOptions { anyway, ..options },
-    )
-    .await
+    change(&admin, &entry, &command, ChangeOptions { anyway, ..options }).await
 }
 
 pub(super) async fn drain(
@@ -120,13 +114,7 @@ pub(super) async fn undrain(
     let anyway = true;
     let entry = identity.audit_entry("node.undrain", format!("node {node}"));
     let command = CatalogueCommand::UndrainNode { node };
-    change(
-        &admin,
-        &entry,
-        &command,
-        ChangeOptions { anyway, ..options },
-    )
-    .await
+    change(&admin, &entry, &command, ChangeOptions { anyway, ..options }).await
 }
 
 /// Body of `POST /admin/members/{node}/address`.
@@ -152,22 +140,14 @@ pub(super) async fn set_address(
         .catalogue
         .read(|it, _, _| it.registry().node(node).is_none_or(|it| it.peer == peer));
     if is_running && !is_recorded && !options.anyway {
-        let detail = format!(
-            "node {node} is running. Stop it first, or use --anyway if it also answers at {peer}"
-        );
+        let detail = format!("node {node} is running. Stop it first, or use --anyway if it also answers at {peer}");
         return problem(StatusCode::CONFLICT, "REFUSED", detail);
     }
     let entry = identity.audit_entry("node.move", format!("node {node} to {peer}"));
     let command = CatalogueCommand::SetNodeAddress { node, peer };
     // The node need not run yet.
     let anyway = true;
-    change(
-        &admin,
-        &entry,
-        &command,
-        ChangeOptions { anyway, ..options },
-    )
-    .await
+    change(&admin, &entry, &command, ChangeOptions { anyway, ..options }).await
 }
 
 pub(super) async fn remove(
@@ -177,8 +157,7 @@ pub(super) async fn remove(
     Query(options): Query<ChangeOptions>,
 ) -> Response {
     if options.abandon_files {
-        let entry =
-            identity.audit_entry("node.remove", format!("node {node}, abandoning its files"));
+        let entry = identity.audit_entry("node.remove", format!("node {node}, abandoning its files"));
         return abandon_files::remove(&admin, &entry, node, options).await;
     }
     let entry = identity.audit_entry("node.remove", format!("node {node}"));

@@ -120,11 +120,7 @@ impl BlockedView {
 }
 
 impl MembersView {
-    pub(in crate::admin) fn of(
-        admin: &Admin,
-        observed: &ClusterObservation,
-        remaining: &DryRun,
-    ) -> Self {
+    pub(in crate::admin) fn of(admin: &Admin, observed: &ClusterObservation, remaining: &DryRun) -> Self {
         let ChangeView { steps, blocked, .. } = ChangeView::of(remaining, false);
         let last_steps = admin.reconciler.last_steps();
         let registry = &observed.registry;
@@ -154,11 +150,7 @@ impl MembersView {
                 replicas: groups().filter(member).count(),
                 votes: groups().filter(|seen| seen.voters().contains(&id)).count(),
                 leads: groups().filter(|seen| seen.leader == id).count(),
-                lag: groups()
-                    .filter(member)
-                    .map(|seen| seen.lag(id))
-                    .max()
-                    .unwrap_or(0),
+                lag: groups().filter(member).map(|seen| seen.lag(id)).max().unwrap_or(0),
                 heard_ms: heard.and_then(|heard| heard.into_iter().max()),
             }
         });
@@ -171,9 +163,7 @@ impl MembersView {
                 voters: seen.map_or(Vec::new(), |seen| seen.voters().into_iter().collect()),
                 learners: seen.map_or(Vec::new(), |seen| seen.learners().collect()),
                 changing: seen.is_some_and(|seen| seen.configs.len() > 1),
-                wanted_voters: desired.map_or(Vec::new(), |desired| {
-                    desired.voters.iter().copied().collect()
-                }),
+                wanted_voters: desired.map_or(Vec::new(), |desired| desired.voters.iter().copied().collect()),
                 wanted_leader: desired.and_then(|desired| desired.leader),
             }
         });

@@ -57,9 +57,7 @@ impl Subscriptions {
     /// The snapshots of the running task, which is started if necessary.
     fn events(&self, admin: &Arc<Admin>) -> watch::Receiver<Bytes> {
         let mut builder = self.builder.lock().unwrap_or_else(PoisonError::into_inner);
-        let running = builder
-            .as_ref()
-            .filter(|builder| !builder.task.is_finished());
+        let running = builder.as_ref().filter(|builder| !builder.task.is_finished());
         if let Some(running) = running {
             return running.events.clone();
         }
@@ -104,12 +102,7 @@ async fn build_snapshots(admin: Arc<Admin>, sender: watch::Sender<Bytes>) {
         let json = serde_json::to_string(&snapshot).expect("plain data with string keys");
         sender.send_replace(format!("event: picture\ndata: {json}\n\n").into());
         let elapsed = started.elapsed();
-        sleep(
-            SNAPSHOT_INTERVAL
-                .saturating_sub(elapsed)
-                .max(elapsed * PAUSE_FACTOR),
-        )
-        .await;
+        sleep(SNAPSHOT_INTERVAL.saturating_sub(elapsed).max(elapsed * PAUSE_FACTOR)).await;
     }
 }
 
@@ -126,20 +119,14 @@ pub(super) async fn stream(
     Query(query): Query<StreamQuery>,
 ) -> Response {
     let Some(subscription) = Subscription::new(page.clone()) else {
-        let detail =
-            format!("{STREAMS_MAX} pages of this node are open already; close one of them");
+        let detail = format!("{STREAMS_MAX} pages of this node are open already; close one of them");
         return problem(StatusCode::SERVICE_UNAVAILABLE, "WATCHERS_MAX", detail);
     };
     let mut events = page.subscriptions.events(&page.admin);
     // Sends the newest snapshot at once, if there is one.
     events.mark_changed();
-    let snapshots =
-        unfold((events, subscription), next_snapshot).take(query.pictures.unwrap_or(usize::MAX));
-    event_stream(
-        page.admin.context.backend.clone(),
-        hello(&identity),
-        snapshots,
-    )
+    let snapshots = unfold((events, subscription), next_snapshot).take(query.pictures.unwrap_or(usize::MAX));
+    event_stream(page.admin.context.backend.clone(), hello(&identity), snapshots)
 }
 
 type Snapshots = (watch::Receiver<Bytes>, Subscription);
@@ -160,9 +147,7 @@ fn hello(identity: &Identity) -> Bytes {
     let who = match identity.actor() {
         Actor::Certificate { name, role } => format!("certificate {name} ({role})"),
         Actor::Key { name, role, .. } => format!("key {name} ({role})"),
-        Actor::Unproven | Actor::Person { .. } | Actor::CommandLine | Actor::Cluster => {
-            "unproven".to_owned()
-        }
+        Actor::Unproven | Actor::Person { .. } | Actor::CommandLine | Actor::Cluster => "unproven".to_owned(),
     };
     let changes = identity.permission() == Permission::Write;
     let data = json!({ "who": who, "changes": changes });

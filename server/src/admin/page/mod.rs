@@ -28,9 +28,7 @@ pub(super) const ROUTES: &[Route<Arc<Page>>] = &[
     #[cfg(not(madsim))]
     read("/page/{name}", || get(web_back_office::operator::asset)),
     read("/admin/live", || get(live::stream)),
-    write(Method::PATCH, "/admin/events/{id}/sale", || {
-        patch(sale::change)
-    }),
+    write(Method::PATCH, "/admin/events/{id}/sale", || patch(sale::change)),
 ];
 
 pub(super) fn router(admin: Arc<Admin>) -> Router {

@@ -211,13 +211,8 @@ impl SnapshotBuilder {
     }
 }
 
-fn groups(
-    admin: &Admin,
-    node: &StatusView,
-    observed: Option<&ClusterObservation>,
-) -> Vec<GroupSnapshot> {
-    let mut groups: BTreeMap<u32, (Option<&GroupView>, Option<&GroupObservation>)> =
-        BTreeMap::new();
+fn groups(admin: &Admin, node: &StatusView, observed: Option<&ClusterObservation>) -> Vec<GroupSnapshot> {
+    let mut groups: BTreeMap<u32, (Option<&GroupView>, Option<&GroupObservation>)> = BTreeMap::new();
     for group in &node.groups {
         groups.entry(group.group).or_default().0 = Some(group);
     }
@@ -231,9 +226,7 @@ fn groups(
         let ledger = ledger.and_then(|shard| admin.replicas.ledgers.get(shard));
         let sizes = ledger.map(|ledger| {
             ledger.read(|ledger, _, _| {
-                let counts = ledger
-                    .events()
-                    .map(|event| ledger.admission_counts(event.plan.event));
+                let counts = ledger.events().map(|event| ledger.admission_counts(event.plan.event));
                 let places = counts.map(|counts| u64::from(counts.capacity())).sum();
                 (places, ledger.sizes().orders)
             })
@@ -258,19 +251,12 @@ fn groups(
 
 fn replicas(seen: &GroupObservation) -> Vec<ReplicaSnapshot> {
     let voters = seen.voters();
-    let replicas = seen
-        .replicas
-        .iter()
-        .map(|(&node, replica)| ReplicaSnapshot {
-            node,
-            votes: voters.contains(&node),
-            lag: seen.lag(node),
-            heard_ms: if node == seen.leader {
-                Some(0)
-            } else {
-                replica.heard_ms
-            },
-        });
+    let replicas = seen.replicas.iter().map(|(&node, replica)| ReplicaSnapshot {
+        node,
+        votes: voters.contains(&node),
+        lag: seen.lag(node),
+        heard_ms: if node == seen.leader { Some(0) } else { replica.heard_ms },
+    });
     replicas.collect()
 }
 
@@ -292,9 +278,7 @@ fn events(admin: &Admin) -> (Vec<EventSnapshot>, usize) {
         let record = event.and_then(|event| admin.context.backend.event(event));
         EventSnapshot {
             pinned: record.as_ref().map_or(0, |record| pinned(admin, record)),
-            phases: record
-                .as_ref()
-                .map_or_else(Vec::new, |it| phases(admin, it)),
+            phases: record.as_ref().map_or_else(Vec::new, |it| phases(admin, it)),
             queue: record.and_then(|record| queue(admin, &record)),
             summary,
         }
@@ -304,8 +288,7 @@ fn events(admin: &Admin) -> (Vec<EventSnapshot>, usize) {
 
 fn pinned(admin: &Admin, record: &EventRecord) -> u64 {
     let ledgers = admin.replicas.ledgers.values();
-    let each = ledgers
-        .map(|ledger| ledger.read(|ledger, _, _| ledger.admission_counts(record.plan.event)));
+    let each = ledgers.map(|ledger| ledger.read(|ledger, _, _| ledger.admission_counts(record.plan.event)));
     each.map(|counts| u64::from(counts.pinned)).sum()
 }
 

@@ -24,9 +24,7 @@ pub async fn check(resolver: &TokioResolver, domain: &str) -> Finding {
         Err(why) => Finding::unanswered(STEP, domain, why),
         Ok([]) => Finding::warning(
             STEP,
-            format!(
-                "{domain} has no DMARC record, which Gmail and Yahoo require of senders of many emails"
-            ),
+            format!("{domain} has no DMARC record, which Gmail and Yahoo require of senders of many emails"),
             format!("publish the TXT record `v=DMARC1; p=none` at _dmarc.{domain}"),
         ),
         Ok([record]) => judge(domain, owner, record),
@@ -43,11 +41,7 @@ pub async fn check(resolver: &TokioResolver, domain: &str) -> Finding {
 
 async fn records(resolver: &TokioResolver, domain: &str) -> Result<Vec<Tags>, String> {
     let texts = lookup::texts(resolver, &format!("_dmarc.{domain}")).await?;
-    Ok(texts
-        .iter()
-        .flatten()
-        .filter_map(|text| tags(text))
-        .collect())
+    Ok(texts.iter().flatten().filter_map(|text| tags(text)).collect())
 }
 
 /// The tags after the version. `None` for another kind of record.
@@ -82,12 +76,7 @@ fn judge(domain: &str, owner: &str, record: &[(String, String)]) -> Finding {
     };
     let effect = match policy {
         "none" => "",
-        _ => {
-            ", so its emails have to pass DKIM or SPF. Look for dmarc=pass in the header of a test email"
-        }
+        _ => ", so its emails have to pass DKIM or SPF. Look for dmarc=pass in the header of a test email",
     };
-    Finding::fine(
-        STEP,
-        format!("{domain} has the DMARC policy {policy}{source}{effect}"),
-    )
+    Finding::fine(STEP, format!("{domain} has the DMARC policy {policy}{source}{effect}"))
 }

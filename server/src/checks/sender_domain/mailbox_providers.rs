@@ -30,9 +30,7 @@ const PROVIDERS: [(&[&str], &[&str]); 19] = [
 
 /// `None` if the domain is not that of a known provider. `host` is the mail server.
 pub fn check(domain: &str, host: &str) -> Option<Finding> {
-    let (mailboxes, servers) = PROVIDERS
-        .into_iter()
-        .find(|(mailboxes, _)| is_in(mailboxes, domain))?;
+    let (mailboxes, servers) = PROVIDERS.into_iter().find(|(mailboxes, _)| is_in(mailboxes, domain))?;
     Some(if is_in(mailboxes, host) || is_in(servers, host) {
         Finding::fine(STEP, format!("{host} belongs to the provider of {domain}"))
     } else {

@@ -24,23 +24,13 @@ pub async fn check(smtp: &Smtp) -> Vec<Finding> {
 }
 
 /// `domain` and the mail server's `host` are in ASCII and lower case.
-async fn check_with(
-    resolver: Result<TokioResolver, String>,
-    domain: &str,
-    host: &str,
-) -> Vec<Finding> {
+async fn check_with(resolver: Result<TokioResolver, String>, domain: &str, host: &str) -> Vec<Finding> {
     // The operator cannot change the records of such a domain.
     if let Some(finding) = mailbox_providers::check(domain, host) {
         return vec![finding];
     }
     let (spf, dmarc) = match resolver {
-        Ok(resolver) => {
-            join(
-                spf::check(&resolver, domain),
-                dmarc::check(&resolver, domain),
-            )
-            .await
-        }
+        Ok(resolver) => join(spf::check(&resolver, domain), dmarc::check(&resolver, domain)).await,
         Err(why) => (
             Finding::unanswered(spf::STEP, domain, &why),
             Finding::unanswered(dmarc::STEP, domain, &why),

@@ -31,20 +31,14 @@ fn judge(domain: &str, texts: &[String]) -> Finding {
         // Many providers pass SPF with a bounce address of their own, and sign for the sender's domain.
         [] => Finding::not_checked(
             STEP,
-            format!(
-                "{domain} has no SPF record, so its emails depend on DKIM, which cannot be checked from here"
-            ),
+            format!("{domain} has no SPF record, so its emails depend on DKIM, which cannot be checked from here"),
             format!("look for dkim=pass in the header of a test email, or {PUBLISH}"),
         ),
         [record] => match flaw(record) {
-            Some(flaw) => {
-                Finding::warning(STEP, format!("the SPF record of {domain} {flaw}"), PUBLISH)
-            }
+            Some(flaw) => Finding::warning(STEP, format!("the SPF record of {domain} {flaw}"), PUBLISH),
             None => Finding::fine(
                 STEP,
-                format!(
-                    "{domain} has an SPF record. The header of a test email shows whether it covers your provider"
-                ),
+                format!("{domain} has an SPF record. The header of a test email shows whether it covers your provider"),
             ),
         },
         several => Finding::warning(
@@ -99,15 +93,12 @@ pub fn flaw(record: &str) -> Option<String> {
     if reached.contains(&("all", false)) {
         return Some("allows every server in the world to send".to_owned());
     }
-    let queries = reached
-        .iter()
-        .filter(|(name, _)| !["all", "ip4", "ip6"].contains(name));
+    let queries = reached.iter().filter(|(name, _)| !["all", "ip4", "ip6"].contains(name));
     if queries.count() + usize::from(has_redirect && all.is_none()) > QUERIES_MAX {
         return Some(format!(
             "is invalid because it needs more than {QUERIES_MAX} DNS queries"
         ));
     }
-    let can_pass =
-        reached.iter().any(|(_, is_refusal)| !is_refusal) || (has_redirect && all.is_none());
+    let can_pass = reached.iter().any(|(_, is_refusal)| !is_refusal) || (has_redirect && all.is_none());
     (!can_pass).then(|| "allows no server to send".to_owned())
 }

@@ -44,9 +44,7 @@ fn answer(query: &[u8]) -> Option<Vec<u8>> {
             }
         }
         None if asked.contains("silent.") => return None,
-        None if asked.contains("broken.") => {
-            message.metadata.response_code = ResponseCode::ServFail
-        }
+        None if asked.contains("broken.") => message.metadata.response_code = ResponseCode::ServFail,
         None => message.metadata.response_code = ResponseCode::NXDomain,
     }
     Some(message.to_vec().expect("an answer"))
@@ -71,12 +69,7 @@ async fn name_server() -> TokioResolver {
 }
 
 /// Each finding has the expected verdict and contains the expected words.
-async fn expect(
-    resolver: Result<TokioResolver, String>,
-    domain: &str,
-    host: &str,
-    expected: &[(&str, &str)],
-) {
+async fn expect(resolver: Result<TokioResolver, String>, domain: &str, host: &str, expected: &[(&str, &str)]) {
     let found = check_with(resolver, domain, host).await;
     assert_eq!(found.len(), expected.len(), "{found:?}");
     for (finding, (verdict, words)) in found.iter().zip(expected) {
@@ -95,14 +88,8 @@ async fn expect(
 #[tokio::test]
 async fn spf_and_dmarc_are_read_as_receivers_read_them() {
     let resolver = name_server().await;
-    let (has_spf, inherited) = (
-        ("fine", "has an SPF record"),
-        ("fine", "policy none from good.org"),
-    );
-    let (needs_dkim, no_dmarc) = (
-        ("not checked", "depend on DKIM"),
-        ("warning", "no DMARC record"),
-    );
+    let (has_spf, inherited) = (("fine", "has an SPF record"), ("fine", "policy none from good.org"));
+    let (needs_dkim, no_dmarc) = (("not checked", "depend on DKIM"), ("warning", "no DMARC record"));
     let unread = ("not checked", "could not be read");
     #[rustfmt::skip] // it is a table
     let cases = [
@@ -119,21 +106,9 @@ async fn spf_and_dmarc_are_read_as_receivers_read_them() {
         ("silent.good.org", unread, unread),
     ];
     for (domain, spf, dmarc) in cases {
-        expect(
-            Ok(resolver.clone()),
-            domain,
-            "smtp.mailer.net",
-            &[spf, dmarc],
-        )
-        .await;
+        expect(Ok(resolver.clone()), domain, "smtp.mailer.net", &[spf, dmarc]).await;
     }
-    expect(
-        Err("none".to_owned()),
-        "good.org",
-        "smtp.mailer.net",
-        &[unread, unread],
-    )
-    .await;
+    expect(Err("none".to_owned()), "good.org", "smtp.mailer.net", &[unread, unread]).await;
 }
 
 #[tokio::test]

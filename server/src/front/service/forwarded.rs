@@ -104,9 +104,7 @@ async fn answer(routes: Routes, mut inbound: Pieces) -> Result<Pieces, String> {
     let body = body.into_data_stream().map_err(|error| error.to_string());
     let body = body.map_ok(|bytes| {
         let starts = (0..bytes.len()).step_by(PIECE_BYTES_MAX);
-        stream::iter(
-            starts.map(move |at| Ok(bytes.slice(at..bytes.len().min(at + PIECE_BYTES_MAX)))),
-        )
+        stream::iter(starts.map(move |at| Ok(bytes.slice(at..bytes.len().min(at + PIECE_BYTES_MAX)))))
     });
     Ok(stream::iter([Ok(head)]).chain(body.try_flatten()).boxed())
 }

@@ -47,9 +47,7 @@ pub(crate) struct CoreParts {
 /// and change no event.
 fn is_of_buyers(command: &Command) -> bool {
     match command {
-        Command::OpenOrder(order) => {
-            order.office.is_none() && order.voucher.is_none() && order.instead_of.is_none()
-        }
+        Command::OpenOrder(order) => order.office.is_none() && order.voucher.is_none() && order.instead_of.is_none(),
         Command::HoldLeg(_)
         | Command::RecordHeld { .. }
         | Command::CloseOrder { .. }

@@ -62,8 +62,8 @@ impl CoreParts {
     ) -> Result<v1::EventView, Absent> {
         let found = read_catalogue(&*self.backend, |catalogue| {
             let record = catalogue.event(event)?.clone();
-            let is_known = (record.plan.version, house_revision(catalogue, &record))
-                == (known.version, known.house_revision);
+            let is_known =
+                (record.plan.version, house_revision(catalogue, &record)) == (known.version, known.house_revision);
             let excerpt = (!is_known).then(|| catalogue.event_excerpt(event));
             Some((record, excerpt.flatten()))
         });

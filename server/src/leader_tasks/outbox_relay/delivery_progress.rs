@@ -141,8 +141,7 @@ mod tests {
         progress.finish_delivery(Some(2), start);
         progress.start_acknowledgement();
         progress.finish_acknowledgement();
-        let due =
-            |progress: &DeliveryProgress, retained| progress.due_acknowledgement(&retained, start);
+        let due = |progress: &DeliveryProgress, retained| progress.due_acknowledgement(&retained, start);
         assert_eq!(due(&progress, 1..3), Some(2), "it was lost");
         assert_eq!(due(&progress, 3..3), None, "it was committed");
         progress.finish_delivery(Some(2 + ACK_BATCH_MAX), start);
@@ -168,9 +167,6 @@ mod tests {
     fn a_new_leader_begins_with_the_first_retained_message() {
         let progress = DeliveryProgress::default();
         assert_eq!(progress.undelivered(&(90..95)), Some(90..95));
-        assert_eq!(
-            progress.due_acknowledgement(&(90..95), Instant::now()),
-            None
-        );
+        assert_eq!(progress.due_acknowledgement(&(90..95), Instant::now()), None);
     }
 }

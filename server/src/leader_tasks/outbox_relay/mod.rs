@@ -141,11 +141,7 @@ impl Relay {
 }
 
 /// The first messages of `undelivered`, and the number of the first of them.
-fn next_batch(
-    outbox: &Outbox,
-    undelivered: Range<u64>,
-    messages_max: usize,
-) -> (u64, Vec<Message>) {
+fn next_batch(outbox: &Outbox, undelivered: Range<u64>, messages_max: usize) -> (u64, Vec<Message>) {
     let (first, messages) = outbox.from(undelivered.start, messages_max);
     let mut messages: Vec<Message> = messages.cloned().collect();
     if messages.len() > 1 {
@@ -162,11 +158,7 @@ async fn deliver(
     messages: Vec<Message>,
 ) -> (ShardId, Finished) {
     let count = messages.len();
-    let deliver = Command::Deliver {
-        from,
-        first,
-        messages,
-    };
+    let deliver = Command::Deliver { from, first, messages };
     match try_propose(&client, to, &deliver).await {
         // Also when this view of the outbox is stale: the receiver then skips messages and names the last it
         // has.
@@ -177,9 +169,7 @@ async fn deliver(
         Ok(outcome) => {
             tracing::error!(%from, %to, first, ?outcome, "a delivery was rejected");
         }
-        Err(ProposeError::TooLarge { bytes, max })
-            if count > 1 && !planted!(LargeDeliveryRepeated) =>
-        {
+        Err(ProposeError::TooLarge { bytes, max }) if count > 1 && !planted!(LargeDeliveryRepeated) => {
             tracing::info!(%from, %to, count, bytes, max, "a delivery is split, because it is too large for one command");
             return (to, Finished::TooLarge(count));
         }
@@ -192,12 +182,7 @@ async fn deliver(
     (to, Finished::Delivery(None))
 }
 
-async fn acknowledge(
-    client: Client,
-    from: ShardId,
-    to: ShardId,
-    through: u64,
-) -> (ShardId, Finished) {
+async fn acknowledge(client: Client, from: ShardId, to: ShardId, through: u64) -> (ShardId, Finished) {
     // If it is lost, this leader repeats it, or the next one does after a delivery that changes nothing.
     let outcome = propose(&client, from, &Command::Acknowledge { to, through }).await;
     if !matches!(outcome, Some(Ok(Acceptance::Acknowledged))) {

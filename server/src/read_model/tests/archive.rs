@@ -15,11 +15,7 @@ async fn a_restored_event_enters_a_model_that_was_built_without_it() {
     replica.raise_version(version).await;
     replica.apply(Command::SetVersion { version }).await;
     replica.buy_and_renew(20).await;
-    let sections = vec![examples::section(
-        SHARD,
-        examples::seated(10, 100),
-        Money::ZERO,
-    )];
+    let sections = vec![examples::section(SHARD, examples::seated(10, 100), Money::ZERO)];
     let record = Box::new(EventRecord {
         plan: examples::event(event, sections),
         name: "Show".to_owned(),
@@ -52,11 +48,7 @@ async fn a_restored_event_enters_a_model_that_was_built_without_it() {
             version: record.plan.version,
         },
         CatalogueCommand::Archive(ArchiveCommand::Begin { event }),
-        CatalogueCommand::Archive(ArchiveCommand::Record {
-            event,
-            seal,
-            contents,
-        }),
+        CatalogueCommand::Archive(ArchiveCommand::Record { event, seal, contents }),
     ] {
         replica.change_catalogue(command).await;
     }
@@ -88,16 +80,12 @@ async fn a_restored_event_enters_a_model_that_was_built_without_it() {
         seal,
         ignores_caps,
     };
-    replica
-        .change_catalogue(CatalogueCommand::Archive(begin))
-        .await;
+    replica.change_catalogue(CatalogueCommand::Archive(begin)).await;
     for command in proto::archive::restore_commands(&slice, event, seal) {
         replica.apply(command).await;
     }
     let finish = ArchiveCommand::FinishRestore { seal, record, at };
-    replica
-        .change_catalogue(CatalogueCommand::Archive(finish))
-        .await;
+    replica.change_catalogue(CatalogueCommand::Archive(finish)).await;
     eventually("the restored ticket", is_listed).await;
     replica.expect_consistent(&model).await;
 }

@@ -36,17 +36,12 @@ fn copy(from: &Path, to: &Path) {
 
 /// Number of databases, plus 1 for the lock.
 fn entries_in(root: &Path) -> usize {
-    fs::read_dir(root.join("read-model"))
-        .expect("readable")
-        .count()
+    fs::read_dir(root.join("read-model")).expect("readable").count()
 }
 
 /// Number of the database in use.
 fn database(model: &ReadModel) -> u64 {
-    model
-        .slot
-        .with(|store| Ok(store.number()))
-        .expect("a database")
+    model.slot.with(|store| Ok(store.number())).expect("a database")
 }
 
 #[tokio::test]
@@ -75,9 +70,7 @@ async fn damage_found_while_running_leads_to_a_new_database() {
     replica.expect_consistent(&model).await;
     // A query finds an invalid value.
     let garbage = |store: &Store| {
-        store
-            .db
-            .insert(keys::orders_of(open(1).buyer), &b"\x01"[..])?;
+        store.db.insert(keys::orders_of(open(1).buyer), &b"\x01"[..])?;
         Ok(())
     };
     model.slot.with(garbage).expect("a database");
@@ -91,11 +84,7 @@ async fn damage_found_while_running_leads_to_a_new_database() {
     replica.open_orders(21..25).await;
     replica.expect_consistent(&model).await;
     assert!(has_history(&model, bought));
-    assert_eq!(
-        entries_in(root.path()),
-        2,
-        "the database in use, and the lock"
-    );
+    assert_eq!(entries_in(root.path()), 2, "the database in use, and the lock");
 }
 
 /// Regression: when all disks were full, every node treated its database as damaged, removed it and retried a
@@ -112,8 +101,7 @@ async fn after_a_full_disk_the_same_database_continues() {
     let bought = replica.buy_and_renew(20).await;
     for (from, full) in [(0, ErrorKind::StorageFull), (10, ErrorKind::QuotaExceeded)] {
         replica.caught_up(&model).await;
-        let disk_full =
-            move |_: &Store| -> Result<(), StoreError> { Err(sled::Error::Io(full.into()).into()) };
+        let disk_full = move |_: &Store| -> Result<(), StoreError> { Err(sled::Error::Io(full.into()).into()) };
         // sled's own threads can keep the files open like this, after the last reader has finished.
         let still_open = model.slot.with(|store| Ok(store.db.clone()));
         assert!(still_open.is_some() && model.slot.with(disk_full).is_none());
@@ -140,14 +128,8 @@ async fn the_model_recovers_from_damage_to_any_of_its_files() {
     let has_everything = |root: &Path| {
         let probe = directory();
         copy(root, probe.path());
-        let read = || {
-            Progress::read(
-                &store::open(&probe.path().join("read-model"), OWNER, 0)?,
-                SHARD,
-            )
-        };
-        store::catch_panic(read)
-            .is_ok_and(|progress| progress.last + 1 == replica.feed(SHARD).range().end)
+        let read = || Progress::read(&store::open(&probe.path().join("read-model"), OWNER, 0)?, SHARD);
+        store::catch_panic(read).is_ok_and(|progress| progress.last + 1 == replica.feed(SHARD).range().end)
     };
     assert!(has_everything(intact.path()), "a copy without damage");
     let mut losses = 0;
@@ -162,9 +144,7 @@ async fn the_model_recovers_from_damage_to_any_of_its_files() {
             let file = root.path().join(name);
             let mut bytes = fs::read(&file).expect("readable");
             match damage {
-                Some(at) => bytes[at..(at + 8).min(size)]
-                    .iter_mut()
-                    .for_each(|byte| *byte ^= 0x5a),
+                Some(at) => bytes[at..(at + 8).min(size)].iter_mut().for_each(|byte| *byte ^= 0x5a),
                 None => bytes.truncate(size / 2),
             }
             fs::write(&file, bytes).expect("writable");

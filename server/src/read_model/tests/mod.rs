@@ -46,11 +46,7 @@ async fn lists_and_histories_follow_the_feed_across_restarts() {
         runnable_max: usize::MAX,
         ..rush
     };
-    let schedule = if cfg!(target_os = "linux") {
-        idle
-    } else {
-        SCHEDULE
-    };
+    let schedule = if cfg!(target_os = "linux") { idle } else { SCHEDULE };
     let model = replica.model_with(root.path(), schedule);
     replica.expect_consistent(&model).await;
     assert!(has_history(&model, first) && has_history(&model, second));
@@ -91,19 +87,9 @@ async fn unpaid_orders_are_listed_without_being_stored_also_after_a_restart() {
 #[test]
 fn an_order_that_ends_unpaid_is_stored_if_it_was_more_than_a_short_hold() {
     let OpenOrder {
-        order,
-        event,
-        buyer,
-        ..
+        order, event, buyer, ..
     } = open(0);
-    let (order, why) = (
-        OrderRef {
-            order,
-            event,
-            buyer,
-        },
-        CloseReason::Expired,
-    );
+    let (order, why) = (OrderRef { order, event, buyer }, CloseReason::Expired);
     let is_stored = |is_sold: bool, closed_at: u64| {
         let committed = is_sold.then_some((1, Change::OrderCommitted { order }));
         let changes = [
@@ -153,9 +139,7 @@ async fn facts_that_the_feed_lacks_are_replaced_by_the_state() {
     replica.open_orders(0..20).await;
     let lost = replica.buy_and_renew(21).await;
     let (event, order) = (text::id(EVENT.0), text::id(lost[0]));
-    replica
-        .audit(1, "office.reserve", format!("{event} for {order}"))
-        .await;
+    replica.audit(1, "office.reserve", format!("{event} for {order}")).await;
     replica.snapshot().await;
     let replica = replica.without_segments(LARGE_FEED).await;
     let kept = replica.buy_and_renew(22).await;
@@ -186,10 +170,7 @@ async fn facts_that_the_feed_lacks_are_replaced_by_the_state() {
 /// One model runs during the repair, one returns afterwards, and a new one reads the lost facts from the node's feed.
 #[tokio::test]
 async fn lists_and_histories_drop_what_a_repair_has_lost() {
-    let (roots, replica) = (
-        [(); 3].map(|()| directory()),
-        Replica::with_event(LARGE_FEED).await,
-    );
+    let (roots, replica) = ([(); 3].map(|()| directory()), Replica::with_event(LARGE_FEED).await);
     let version = ledger::version::NEWEST;
     replica.apply(Command::SetVersion { version }).await;
     let [running, returning] = [0, 1].map(|at| replica.model(roots[at].path()));
@@ -213,10 +194,7 @@ async fn lists_and_histories_drop_what_a_repair_has_lost() {
     let [returned, new] = [1, 2].map(|at| replica.model(roots[at].path()));
     for model in [&running, &returned, &new] {
         replica.expect_consistent(model).await;
-        assert_eq!(
-            [history(model, &kept), history(model, &lost)],
-            [kept_lines, 0]
-        );
+        assert_eq!([history(model, &kept), history(model, &lost)], [kept_lines, 0]);
     }
 }
 
@@ -234,10 +212,7 @@ async fn lists_and_histories_drop_what_a_replica_has_added_before_its_rebuild() 
     let replica = replica.with_evidence().await;
     let model = replica.model(root.path());
     replica.expect_consistent(&model).await;
-    let lines = model
-        .changes(SHARD, &wrong[..1])
-        .expect("it is ready")
-        .lines;
+    let lines = model.changes(SHARD, &wrong[..1]).expect("it is ready").lines;
     assert!(lines.is_empty() && has_history(&model, right));
 }
 
@@ -247,10 +222,7 @@ async fn a_list_is_read_in_pages_without_gaps_or_repetitions() {
     let model = replica.model(root.path());
     let buyer = open(0).buyer;
     for number in 0..5 {
-        let order = OpenOrder {
-            buyer,
-            ..open(number)
-        };
+        let order = OpenOrder { buyer, ..open(number) };
         replica.apply(Command::OpenOrder(Box::new(order))).await;
     }
     // Another buyer's order has to stay out of the last page.

@@ -29,10 +29,7 @@ use crate::shared_state::SharedState;
 
 pub const SHARD: ShardId = ShardId(1);
 pub const EVENT: EventId = EventId(5);
-pub const OWNER: Owner = Owner {
-    cluster: 1,
-    node: 2,
-};
+pub const OWNER: Owner = Owner { cluster: 1, node: 2 };
 pub const SCHEDULE: Schedule = Schedule {
     pause: Duration::from_millis(3),
     work_max: Duration::from_secs(1),
@@ -57,11 +54,7 @@ impl Replica {
     /// A node with an event of 1,000 seats that cost nothing.
     pub async fn with_event(feed_bytes_max: u64) -> Self {
         let replica = Self::start(directory(), feed_bytes_max).await;
-        let sections = vec![examples::section(
-            SHARD,
-            examples::seated(10, 100),
-            Money::ZERO,
-        )];
+        let sections = vec![examples::section(SHARD, examples::seated(10, 100), Money::ZERO)];
         let mut plan = examples::event(EVENT, sections);
         plan.rules.hold_ms = 3_600_000;
         replica.apply(Command::InstallEvent(Box::new(plan))).await;
@@ -75,27 +68,14 @@ impl Replica {
         let listen = address.parse().expect("an address");
         let groups = machines.keys().copied().collect();
         let mut config = NodeConfig::new(OWNER.cluster, OWNER.node, listen, peers, groups);
-        (
-            config.heartbeat_ms,
-            config.election_min_ms,
-            config.election_max_ms,
-        ) = (150, 500, 1_000);
+        (config.heartbeat_ms, config.election_min_ms, config.election_max_ms) = (150, 500, 1_000);
         (config.feed.awaits_import, config.feed.bytes_max) = (true, feed_bytes_max);
         let platform = Platform::os(dir.path()).expect("a directory");
-        let node = Node::start(config, platform, machines)
-            .await
-            .expect("it starts");
+        let node = Node::start(config, platform, machines).await.expect("it starts");
         let initialized = node.initialize().await;
-        assert!(matches!(
-            initialized,
-            Ok(()) | Err(InitializeError::AlreadyInitialized)
-        ));
+        assert!(matches!(initialized, Ok(()) | Err(InitializeError::AlreadyInitialized)));
         let replicas = Arc::new(replicas);
-        let replica = Self {
-            node,
-            replicas,
-            dir,
-        };
+        let replica = Self { node, replicas, dir };
         // After these two commands, the logs are replayed.
         replica.raise_version(version::PREVIOUS_DETAILS).await;
         replica.apply(Command::Tick).await;
@@ -127,10 +107,7 @@ impl Replica {
 
     pub async fn snapshot(&self) {
         for (position, before) in self.node.status().into_iter().enumerate() {
-            self.node
-                .build_snapshot(before.group)
-                .await
-                .expect("it runs");
+            self.node.build_snapshot(before.group).await.expect("it runs");
             let is_saved = || self.node.status()[position].snapshot_index >= before.applied;
             eventually("a snapshot", is_saved).await;
         }
@@ -142,9 +119,7 @@ impl Replica {
             voters: [(OWNER.node, "127.0.0.1:0".to_owned())].into(),
             state: Box::new(move || machines::first_state(&SharedState::new(copy), 1)),
         };
-        let entered = self
-            .node
-            .enter_generation(SHARD.0.into(), 1, Some(founding));
+        let entered = self.node.enter_generation(SHARD.0.into(), 1, Some(founding));
         entered.await.expect("the generation begins");
         eventually("the new state", || self.read(Ledger::generation) == 1).await;
     }
@@ -160,8 +135,7 @@ impl Replica {
     }
 
     pub async fn raise_version(&self, to: u16) {
-        self.change_catalogue(CatalogueCommand::RaiseVersion { to })
-            .await;
+        self.change_catalogue(CatalogueCommand::RaiseVersion { to }).await;
     }
 
     pub async fn change_catalogue(&self, command: CatalogueCommand) {
@@ -177,8 +151,7 @@ impl Replica {
             action: action.to_owned(),
             about,
         };
-        let command =
-            catalogue::codec::encode_audited(Some(&entry), &CatalogueCommand::AddAuditEntry);
+        let command = catalogue::codec::encode_audited(Some(&entry), &CatalogueCommand::AddAuditEntry);
         self.propose(SYSTEM, command).await;
     }
 
@@ -239,11 +212,7 @@ impl Replica {
         let mut entries: Vec<Facts> = Vec::new();
         loop {
             let from = entries.last().map_or(1, Facts::end);
-            let read = self
-                .feed(SHARD)
-                .read(from, 1_000)
-                .await
-                .expect("nothing is missing");
+            let read = self.feed(SHARD).read(from, 1_000).await.expect("nothing is missing");
             if read.is_empty() {
                 return entries;
             }
@@ -287,23 +256,15 @@ impl Replica {
                 let tickets: Vec<_> = open.iter().flat_map(|open| open.tickets()).collect();
                 (closed.or(open.map(|_| None)), tickets)
             });
-            let listed = model
-                .orders_of(buyer, PageRequest::first(10))
-                .expect("it is ready");
-            let listed: Vec<_> = listed
-                .lines
-                .iter()
-                .map(|line| (line.order, line.closed))
-                .collect();
+            let listed = model.orders_of(buyer, PageRequest::first(10)).expect("it is ready");
+            let listed: Vec<_> = listed.lines.iter().map(|line| (line.order, line.closed)).collect();
             let expected: Vec<_> = state.map(|closed| (order, closed)).into_iter().collect();
             // Only a rebuild stores an abandoned hold.
             let may_be_missing = state.flatten().is_some() && !self.read(holds::are_stored);
             if !(may_be_missing && listed.is_empty()) {
                 assert_eq!(listed, expected, "orders of buyer {number}");
             }
-            let listed = model
-                .tickets_of(buyer, PageRequest::first(10))
-                .expect("it is ready");
+            let listed = model.tickets_of(buyer, PageRequest::first(10)).expect("it is ready");
             let listed: Vec<_> = listed.lines.iter().map(|ticket| ticket.id).collect();
             assert_eq!(listed, tickets, "tickets of buyer {number}");
         }
@@ -327,17 +288,10 @@ pub async fn eventually(what: &str, is_done: impl Fn() -> bool) {
 /// Whether the index has the history of [`Replica::buy_and_renew`].
 pub fn has_history(model: &ReadModel, subjects: [u128; 2]) -> bool {
     let indexed = model.changes(SHARD, &subjects).expect("it is ready");
-    let changes: Vec<_> = indexed
-        .lines
-        .iter()
-        .filter_map(|line| line.change())
-        .collect();
+    let changes: Vec<_> = indexed.lines.iter().filter_map(|line| line.change()).collect();
     matches!(
         changes[..],
-        [
-            Change::OrderPaid { .. },
-            Change::TicketRenewed { revision: 1, .. }
-        ]
+        [Change::OrderPaid { .. }, Change::TicketRenewed { revision: 1, .. }]
     )
 }
 

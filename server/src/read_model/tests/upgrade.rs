@@ -17,9 +17,7 @@ fn make_old(store: &Store, entries: &[Facts]) -> Result<(), StoreError> {
             bytes.extend(facts.count.to_be_bytes());
             bytes.extend_from_slice(&facts.bytes);
         }
-        store
-            .db
-            .insert(keys::old_chunk(SHARD, chunk[0].first), bytes)?;
+        store.db.insert(keys::old_chunk(SHARD, chunk[0].first), bytes)?;
     }
     let last = entries.last().expect("some entries");
     let range = codec::numbers([last.index, 1, last.end() - 1]);
@@ -29,9 +27,7 @@ fn make_old(store: &Store, entries: &[Facts]) -> Result<(), StoreError> {
 
 /// Number of the ranges and chunks that an earlier release would find.
 fn old_keys(model: &ReadModel) -> usize {
-    let count = model
-        .slot
-        .with(|store| Ok(store.db.range([1_u8]..[3]).count()));
+    let count = model.slot.with(|store| Ok(store.db.range([1_u8]..[3]).count()));
     count.expect("a database")
 }
 
@@ -47,10 +43,7 @@ async fn the_feed_of_an_earlier_release_is_imported_and_deleted_after_the_upgrad
         replica.open_orders(10..20).await;
         replica.caught_up(&model).await;
         let entries = replica.entries().await;
-        model
-            .slot
-            .with(|store| make_old(store, &entries))
-            .expect("a database");
+        model.slot.with(|store| make_old(store, &entries)).expect("a database");
         let written = old_keys(&model);
         model.stop().await;
 
@@ -80,10 +73,7 @@ async fn the_feed_does_not_wait_for_a_database_that_is_unusable_or_hangs() {
     let root = directory();
     std::fs::write(root.path().join("read-model"), b"").expect("writable");
     let model = replica.model(root.path());
-    eventually("the gap is given up", || {
-        replica.feed(SHARD).range().start > 1
-    })
-    .await;
+    eventually("the gap is given up", || replica.feed(SHARD).range().start > 1).await;
     model.stop().await;
 
     replica.open_orders(0..1).await;

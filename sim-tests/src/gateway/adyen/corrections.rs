@@ -13,10 +13,7 @@ impl Adyen {
     pub(super) async fn repeat_capture(&self, id: &str, percent: u64) {
         let fail = |books: &mut Books| {
             Self::untouched_balance(books, id)?;
-            books
-                .account
-                .fail_capture_with(id, Failure::ACQUIRER_ERROR)
-                .ok()
+            books.account.fail_capture_with(id, Failure::ACQUIRER_ERROR).ok()
         };
         let row = "34 a capture fails, and is repeated";
         self.correct(id, percent, row, fail, |account, ()| account.recapture(id))
@@ -24,17 +21,10 @@ impl Adyen {
     }
 
     pub(super) async fn repeat_refund(&self, id: &str, refund: &str, percent: u64) {
-        let fail = |books: &mut Books| {
-            books
-                .account
-                .fail_refund_with(refund, Failure::ISSUER_UNAVAILABLE)
-                .ok()
-        };
+        let fail = |books: &mut Books| books.account.fail_refund_with(refund, Failure::ISSUER_UNAVAILABLE).ok();
         let row = "34 a refund fails, and is repeated";
-        self.correct(id, percent, row, fail, |account, ()| {
-            account.repeat_refund(refund)
-        })
-        .await;
+        self.correct(id, percent, row, fail, |account, ()| account.repeat_refund(refund))
+            .await;
     }
 
     pub(super) async fn duplicate_chargeback(&self, id: &str) {
@@ -44,8 +34,7 @@ impl Adyen {
         };
         let defend = |account: &mut Account, dispute: String| account.reverse_dispute(&dispute);
         let row = "34 a chargeback is made twice";
-        self.correct(id, DUPLICATE_PERCENT, row, duplicate, defend)
-            .await;
+        self.correct(id, DUPLICATE_PERCENT, row, duplicate, defend).await;
     }
 
     /// With a probability of `percent` %, makes a movement of the payment `id`, and later its correction. `movement` returns `None` if

@@ -75,10 +75,7 @@ struct Books {
 
 /// The order of a merchant reference `ORDER-KEY-CURRENCY`.
 fn order_of(merchant_reference: &str) -> &str {
-    merchant_reference
-        .rsplitn(3, '-')
-        .last()
-        .unwrap_or_default()
+    merchant_reference.rsplitn(3, '-').last().unwrap_or_default()
 }
 
 /// An account with random settings.
@@ -310,22 +307,16 @@ impl Adyen {
             account.refund_refusal = fails.then(|| "the card was closed".to_owned());
             let answer = request.send_to(account);
             let has_failed = fails && account.refund_refusal.take().is_none();
-            self.fault_counts
-                .count_many("34 a refund fails", has_failed.into());
+            self.fault_counts.count_many("34 a refund fails", has_failed.into());
             for session in &account.sessions()[before.0..] {
-                let page = self
-                    .clone()
-                    .use_page(session.clone(), self.under_way.clone());
+                let page = self.clone().use_page(session.clone(), self.under_way.clone());
                 tokio::spawn(page);
             }
             let payment = account.payment(id);
             if let Some(refund) = payment.and_then(|it| it.refunds.get(before.1))
                 && is_sale
             {
-                tokio::spawn(
-                    self.clone()
-                        .after_refund(id.to_owned(), refund.reference.clone()),
-                );
+                tokio::spawn(self.clone().after_refund(id.to_owned(), refund.reference.clone()));
             }
             if step == Some(PaymentStep::Capture) && before.2 && !is_open(account) {
                 books.captured_by_call.insert(id.to_owned());

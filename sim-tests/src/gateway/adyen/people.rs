@@ -24,10 +24,7 @@ const LATE_MS: u64 = 65_000;
 impl Adyen {
     /// `_under_way` keeps the run from settling.
     pub(super) async fn use_page(self: Arc<Self>, session: Session, _under_way: Arc<()>) {
-        let pages_expire = self
-            .scenario
-            .second_account
-            .is_some_and(|it| it.pages_expire);
+        let pages_expire = self.scenario.second_account.is_some_and(|it| it.pages_expire);
         let may_expire = pages_expire && !self.is_healed();
         if may_expire && self.happens(ABSENT_PERCENT, "34 a hosted page expires") {
             let left_ms = session.expires_ms.saturating_sub((self.now_ms)());
@@ -49,13 +46,11 @@ impl Adyen {
             let _ = self.change(|books| books.account.refuse(&session.id, "visa"));
             self.wait(50, 1_500).await;
         }
-        self.change(
-            |books| match books.account.pay(&session.id, self.method()) {
-                Ok(paid) => _ = books.results.insert(session.url.clone(), paid.result),
-                // The clock of the node that has opened it was behind.
-                Err(_) => _ = books.refused.insert(session.reference.clone()),
-            },
-        );
+        self.change(|books| match books.account.pay(&session.id, self.method()) {
+            Ok(paid) => _ = books.results.insert(session.url.clone(), paid.result),
+            // The clock of the node that has opened it was behind.
+            Err(_) => _ = books.refused.insert(session.reference.clone()),
+        });
         if self.random.percent(TWICE_PERCENT) {
             self.wait(1, 8_000).await;
             if !self.is_healed() {
@@ -98,9 +93,7 @@ impl Adyen {
         }
         self.later(|books| {
             let failed = if self.random.percent(50) {
-                books
-                    .account
-                    .fail_refund_with(&refund, Failure::EXPIRED_CARD)
+                books.account.fail_refund_with(&refund, Failure::EXPIRED_CARD)
             } else {
                 books.account.reverse_refund(&refund)
             };
@@ -120,9 +113,7 @@ impl Adyen {
             let won = books.account.reverse_chargeback(&id);
             won.ok().map(|()| "34 a dispute is won")
         };
-        if !(self.random.percent(rates.dispute_percent)
-            && self.later(|books| self.take_back(books, &id)).await)
-        {
+        if !(self.random.percent(rates.dispute_percent) && self.later(|books| self.take_back(books, &id)).await) {
             return;
         }
         self.duplicate_chargeback(&id).await;
@@ -145,10 +136,8 @@ impl Adyen {
         }
         self.act(|books| {
             let mut payments = books.account.payments().iter();
-            let sale = payments.find(|it| {
-                order_of(&it.merchant_reference) == order
-                    && books.captured_by_call.contains(&it.reference)
-            });
+            let sale = payments
+                .find(|it| order_of(&it.merchant_reference) == order && books.captured_by_call.contains(&it.reference));
             let id = sale?.reference.clone();
             self.take_back(books, &id)
         });

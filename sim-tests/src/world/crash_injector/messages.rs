@@ -19,16 +19,11 @@ impl CrashInjector {
         commands: impl Iterator<Item = (Command, bool)>,
         proposed: Option<[u8; 32]>,
     ) {
-        let Some(world) = self
-            .world()
-            .filter(|it| it.scenario.transaction_crash_percent > 0)
-        else {
+        let Some(world) = self.world().filter(|it| it.scenario.transaction_crash_percent > 0) else {
             return;
         };
         let shard = ShardId(group as u16);
-        let steps = commands.flat_map(|(command, is_deferred)| {
-            inner.messages.steps_of(shard, &command, is_deferred)
-        });
+        let steps = commands.flat_map(|(command, is_deferred)| inner.messages.steps_of(shard, &command, is_deferred));
         let steps: Vec<(Step, ShardId)> = steps.collect();
         let Some(&(step, other)) = steps.last() else {
             return;
@@ -36,9 +31,7 @@ impl CrashInjector {
         // These would otherwise get most crashes.
         let is_frequent = matches!(step, Step::Message(_, "Claim" | "Acknowledge"));
         if inner.exchange_crashes >= CRASHES_MAX
-            || !self
-                .random
-                .percent(world.scenario.transaction_crash_percent)
+            || !self.random.percent(world.scenario.transaction_crash_percent)
             || is_frequent && self.random.percent(85)
         {
             return;

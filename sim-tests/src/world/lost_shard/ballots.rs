@@ -83,11 +83,8 @@ impl Ballot {
         };
         self.closing_time = wall_clock(self.closes_at);
         let change = json!({"closes_at": self.closing_time});
-        tour.organizer
-            .require("PATCH", &self.phase.path, &change)
-            .await?;
-        let (late, (published, told)) =
-            join(self.enter_late(tour, loss), self.read(tour, loss)).await;
+        tour.organizer.require("PATCH", &self.phase.path, &change).await?;
+        let (late, (published, told)) = join(self.enter_late(tour, loss), self.read(tour, loss)).await;
         self.entrants.extend(late);
         (self.published, self.told) = (published, told);
         Ok(())
@@ -124,11 +121,7 @@ impl Ballot {
     }
 
     /// The first queue document that is `wanted`.
-    async fn await_document(
-        &self,
-        tour: &Tour,
-        wanted: impl Fn(&Value) -> bool,
-    ) -> Result<Value, String> {
+    async fn await_document(&self, tour: &Tour, wanted: impl Fn(&Value) -> bool) -> Result<Value, String> {
         let path = self.document_path();
         eventually(async || {
             let document = tour.organizer.require("GET", &path, &Value::Null).await?;
@@ -181,10 +174,7 @@ impl Ballot {
 
     /// Returns what the queue document has to say about the draw.
     async fn decide(&self, case: &Case) -> Result<&'static str, String> {
-        let (organizer, path) = (
-            &case.tour.organizer,
-            format!("{}/lost-draw", self.phase.path),
-        );
+        let (organizer, path) = (&case.tour.organizer, format!("{}/lost-draw", self.phase.path));
         let repeat = async |draw: &Value, later_rounds: u64| {
             let round = draw["round"].as_u64().map(|it| it + later_rounds);
             let request = json!({"decision": "repeat", "root": draw["root"], "round": round});
@@ -208,9 +198,7 @@ impl Ballot {
                     case.world.count("lost shard: a published draw differs");
                 }
                 answer => {
-                    return Err(format!(
-                        "with {joined:?} entries, the published {draw} gets {answer}"
-                    ));
+                    return Err(format!("with {joined:?} entries, the published {draw} gets {answer}"));
                 }
             }
         }

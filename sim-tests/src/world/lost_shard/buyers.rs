@@ -76,13 +76,8 @@ impl Buyers {
     pub(super) async fn buy_elsewhere(&self) -> Result<(), String> {
         let (shard, section) = (self.shared.shards[1], SectionNo(0));
         let want = Want::Standing { section, count: 1 };
-        let bought = self
-            .shared
-            .buy(OTHER_EVENT, shard, vec![LegWant { shard, want }])
-            .await;
-        bought
-            .map(drop)
-            .ok_or("another shard does not sell".to_owned())
+        let bought = self.shared.buy(OTHER_EVENT, shard, vec![LegWant { shard, want }]).await;
+        bought.map(drop).ok_or("another shard does not sell".to_owned())
     }
 
     pub(super) async fn stop(self) -> Told {
@@ -136,14 +131,10 @@ impl Shared {
     /// Whether the replica of a running core node has the order as paid.
     fn is_at_a_core(&self, order: OrderId) -> bool {
         let cores = self.world.members().into_iter();
-        cores
-            .filter_map(|it| self.world.running_node(it))
-            .any(|core| {
-                let replica = core.replicas.ledgers.get(order.home());
-                replica.is_some_and(|it| {
-                    it.read(|it, _, _| it.order(order).is_some_and(|it| it.is_paid()))
-                })
-            })
+        cores.filter_map(|it| self.world.running_node(it)).any(|core| {
+            let replica = core.replicas.ledgers.get(order.home());
+            replica.is_some_and(|it| it.read(|it, _, _| it.order(order).is_some_and(|it| it.is_paid())))
+        })
     }
 
     async fn pause(&self, low_ms: u64, high_ms: u64) {
@@ -151,10 +142,7 @@ impl Shared {
     }
 
     fn leg(&self, number: u16) -> LegWant {
-        let (section, seat) = (
-            SectionNo(number),
-            self.random.below(SEATS_PER_SECTION.into()),
-        );
+        let (section, seat) = (SectionNo(number), self.random.below(SEATS_PER_SECTION.into()));
         let seats = SeatList::new(&[SeatNo(seat as u16)]).expect("one seat");
         LegWant {
             shard: self.shards[usize::from(number == 1)],
@@ -187,10 +175,7 @@ impl Shared {
             office: None,
             source: ledger::SourceId::NONE,
         };
-        if let Acceptance::OrderOpened { until } = self
-            .propose(home, Command::OpenOrder(Box::new(open)))
-            .await?
-        {
+        if let Acceptance::OrderOpened { until } = self.propose(home, Command::OpenOrder(Box::new(open))).await? {
             for (leg, LegWant { shard, want }) in (0..).zip(legs.clone()) {
                 let leg = LegKey { order, leg };
                 let hold = HoldLeg {
@@ -201,15 +186,11 @@ impl Shared {
                     until,
                     phase: 0,
                 };
-                let Acceptance::LegHeld(held) = self
-                    .propose(shard, Command::HoldLeg(Box::new(hold)))
-                    .await?
-                else {
+                let Acceptance::LegHeld(held) = self.propose(shard, Command::HoldLeg(Box::new(hold))).await? else {
                     return None;
                 };
                 let legs = vec![held];
-                self.propose(home, Command::RecordHeld { order, legs })
-                    .await?;
+                self.propose(home, Command::RecordHeld { order, legs }).await?;
             }
         }
         self.pause(0, 500).await;

@@ -53,12 +53,7 @@ pub(super) struct Caller {
 }
 
 impl Caller {
-    pub async fn sign_in(
-        world: &Arc<World>,
-        history: &Arc<History>,
-        name: &str,
-        role: &str,
-    ) -> Self {
+    pub async fn sign_in(world: &Arc<World>, history: &Arc<History>, name: &str, role: &str) -> Self {
         let entropy = world.scenario.entropy;
         let client = Client::sign_in(world.clone(), history.clone(), entropy, name, role).await;
         Self { client }
@@ -71,9 +66,7 @@ impl Caller {
     /// Repeats a request at any nodes until its answer is final.
     pub async fn ask(&self, method: &str, path: &str, body: &Value) -> Reply {
         let (url, key) = (format!("/api/v1{path}"), self.key(method));
-        let asked = self
-            .client
-            .call_until_final(TRIES, method, &url, key.as_deref(), body);
+        let asked = self.client.call_until_final(TRIES, method, &url, key.as_deref(), body);
         self.noted(method, path, asked.await)
     }
 
@@ -81,21 +74,12 @@ impl Caller {
     pub async fn require(&self, method: &str, path: &str, body: &Value) -> Result<Value, String> {
         match self.ask(method, path, body).await {
             Reply::Answered(200..300, answer) => Ok(answer),
-            reply => Err(format!(
-                "{} gets {reply:?} for {method} {path}",
-                self.name()
-            )),
+            reply => Err(format!("{} gets {reply:?} for {method} {path}", self.name())),
         }
     }
 
     /// Sends a request once, and to the witness if there is one: the other core nodes may lag. `None` without a success.
-    pub async fn try_during(
-        &self,
-        loss: &Loss,
-        method: &str,
-        path: &str,
-        body: &Value,
-    ) -> Option<Value> {
+    pub async fn try_during(&self, loss: &Loss, method: &str, path: &str, body: &Value) -> Option<Value> {
         let at = loss.witness.unwrap_or(self.client.random().next());
         match self.ask_at(at, method, path, body).await {
             Reply::Answered(200..300, answer) => Some(answer),

@@ -22,22 +22,14 @@ type Ledgers = BTreeMap<ShardId, Ledger>;
 pub(super) async fn all(case: &Case, repaired: &Repaired) -> Result<(), String> {
     let ledgers = copy_ledgers(case);
     shards_agree(&ledgers, EVENT)?;
-    if case
-        .core
-        .replicas
-        .catalogue
-        .read(|it, _, _| it.awaits_reconciliation())
-    {
+    if case.core.replicas.catalogue.read(|it, _, _| it.awaits_reconciliation()) {
         return Err("refunds still wait".to_owned());
     }
     paid_orders_are_kept_or_listed(case, &ledgers, &repaired.told, &repaired.findings)?;
     payments_are_those_of_paid_orders(case, &ledgers)?;
     replicas_have_the_generation(case, &ledgers[&case.shard], repaired.first_fact).await?;
     let log = &case.world.injector.log;
-    let mut wrong = log
-        .raft_violations()
-        .into_iter()
-        .chain(log.replica_differences());
+    let mut wrong = log.raft_violations().into_iter().chain(log.replica_differences());
     wrong.next().map_or(Ok(()), Err)
 }
 
@@ -55,21 +47,14 @@ pub(super) fn shards_agree(ledgers: &Ledgers, event: EventId) -> Result<(), Stri
 
 /// Only an order of the lost shard can be lost. Its seats are then not on sale, and it is listed unless it was free. Of an order
 /// that only Adyen knows, the repair can name only the account, so the sale has to be paused if its buyer has the tickets.
-fn paid_orders_are_kept_or_listed(
-    case: &Case,
-    ledgers: &Ledgers,
-    told: &Told,
-    findings: &str,
-) -> Result<(), String> {
+fn paid_orders_are_kept_or_listed(case: &Case, ledgers: &Ledgers, told: &Told, findings: &str) -> Result<(), String> {
     for (id, Purchase { legs, is_shown }) in told {
         let home = &ledgers[&id.home()];
         let order = home.order(*id).filter(|it| it.is_paid());
         if order.is_some_and(|it| it.tickets().count() == legs.len()) {
             continue;
         }
-        let is_paused = home
-            .event(EVENT)
-            .is_some_and(|it| it.plan.rules.sale == Sale::Paused);
+        let is_paused = home.event(EVENT).is_some_and(|it| it.plan.rules.sale == Sale::Paused);
         let is_listed = findings.contains(&text::id(id.0));
         if is_free(legs) && is_paused {
             case.world.count("lost shard: a free ticket is lost");
@@ -88,10 +73,9 @@ fn paid_orders_are_kept_or_listed(
             let Want::Seats { section, seats } = leg.want else {
                 continue;
             };
-            let section = ledgers[&leg.shard].seats().section(SectionKey {
-                event: EVENT,
-                section,
-            });
+            let section = ledgers[&leg.shard]
+                .seats()
+                .section(SectionKey { event: EVENT, section });
             let state = section.and_then(|it| it.state_of(seats.as_slice()[0]));
             // It is sold if the lost entries have refunded its earlier order.
             if !matches!(state, Some(SeatStatus::Blocked | SeatStatus::Sold)) {
@@ -106,9 +90,9 @@ fn paid_orders_are_kept_or_listed(
 fn is_unseen_payment(case: &Case, id: OrderId) -> bool {
     let payments = case.world.accounts.payments();
     id.home() == case.shard
-        && payments.iter().any(|(reference, payment)| {
-            is_at_adyen(case, reference) && text::parse_order(&payment.order) == Some(id)
-        })
+        && payments
+            .iter()
+            .any(|(reference, payment)| is_at_adyen(case, reference) && text::parse_order(&payment.order) == Some(id))
 }
 
 fn is_at_adyen(case: &Case, reference: &str) -> bool {
@@ -122,14 +106,10 @@ fn payments_are_those_of_paid_orders(case: &Case, ledgers: &Ledgers) -> Result<(
         let id = text::parse_order(&payment.order).ok_or("a payment without an order")?;
         let home = &ledgers[&id.home()];
         let order = home.order(id);
-        let is_open = matches!(
-            payment.state,
-            ProviderState::Authorized | ProviderState::Captured
-        );
+        let is_open = matches!(payment.state, ProviderState::Authorized | ProviderState::Captured);
         // Adyen's reports do not list an authorization, so it lapses there if its webhook was in the lost entries (ADR 0138).
-        let may_lapse = payment.state == ProviderState::Authorized
-            && is_at_adyen(case, reference)
-            && id.home() == case.shard;
+        let may_lapse =
+            payment.state == ProviderState::Authorized && is_at_adyen(case, reference) && id.home() == case.shard;
         if !is_open || may_lapse || order.is_some_and(|it| it.event != EVENT) {
             continue;
         }
@@ -146,33 +126,20 @@ fn payments_are_those_of_paid_orders(case: &Case, ledgers: &Ledgers) -> Result<(
             .filter(|it| *it.reference == **reference)
             .map_or(0, |it| it.amount.0);
         let parts = (0..=u8::MAX).filter_map(|number| home.attempt(id, number));
-        let debts = parts.filter(|it| {
-            id.home() == case.shard
-                && it.state == AttemptState::Owed
-                && *it.reference == **reference
-        });
+        let debts = parts
+            .filter(|it| id.home() == case.shard && it.state == AttemptState::Owed && *it.reference == **reference);
         if kept + debts.map(|it| it.amount.0).sum::<u64>() != payment.amount {
-            return Err(format!(
-                "the provider has {payment:?}, and its order is {order:?}"
-            ));
+            return Err(format!("the provider has {payment:?}, and its order is {order:?}"));
         }
     }
     Ok(())
 }
 
 /// Every core node that runs has the same state, and sends readers of the lost facts on to the new generation.
-async fn replicas_have_the_generation(
-    case: &Case,
-    ledger: &Ledger,
-    first_fact: u64,
-) -> Result<(), String> {
+async fn replicas_have_the_generation(case: &Case, ledger: &Ledger, first_fact: u64) -> Result<(), String> {
     let cores = case.world.members().into_iter();
     for running in cores.filter_map(|node| case.world.running_node(node)) {
-        let replica = running
-            .replicas
-            .ledgers
-            .get(case.shard)
-            .ok_or("no replica")?;
+        let replica = running.replicas.ledgers.get(case.shard).ok_or("no replica")?;
         if replica.read(|it, _, _| it.digest()) != ledger.digest() || ledger.generation() == 0 {
             return Err(format!("node {} has another state", running.id));
         }
@@ -185,10 +152,7 @@ async fn replicas_have_the_generation(
             read = feed.read(first, 1).await;
         }
         if !matches!(read, Err(FeedError::Gone { first }) if shard_generation::of(first) > 0) {
-            return Err(format!(
-                "node {} reads {read:?} from a skipped number",
-                running.id
-            ));
+            return Err(format!("node {} reads {read:?} from a skipped number", running.id));
         }
     }
     Ok(())

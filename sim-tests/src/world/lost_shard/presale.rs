@@ -52,10 +52,7 @@ impl Presale {
         let request = json!({"name": "Presale", "opens_at": opens_at, "access": "listed_codes"});
         let phase = tour.add_phase(request).await?;
         let codes = Vec::from_iter((0..tour.fans.len()).map(code)).join("\n");
-        let (path, file) = (
-            format!("{}/lists", phase.path),
-            json!(format!("code\n{codes}\n")),
-        );
+        let (path, file) = (format!("{}/lists", phase.path), json!(format!("code\n{codes}\n")));
         tour.organizer.require("POST", &path, &file).await?;
         Ok(Self { phase })
     }
@@ -80,8 +77,7 @@ impl Presale {
             if fan.client.random().percent(50) {
                 fan.client.pause(300, 1_200).await;
                 let wanted = wanted(tour, fan, &joined.token);
-                fan.try_during(loss, "POST", "/seats/reserve", &wanted)
-                    .await;
+                fan.try_during(loss, "POST", "/seats/reserve", &wanted).await;
             }
             Some(joined)
         };
@@ -114,8 +110,7 @@ impl Presale {
             valid.push(position_of_valid(case, fan, joined).await?);
         }
         for joined in &lost {
-            case.world
-                .count("lost shard: an entry of a presale is lost");
+            case.world.count("lost shard: an entry of a presale is lost");
             let (fan, rival) = (&tour.fans[joined.number].caller, rival(joined.number).await);
             let is_rival = fan.client.random().percent(70);
             let next = if is_rival { &rival } else { fan };
@@ -160,9 +155,7 @@ async fn is_refused(case: &Case, owner: &Caller, lost: &Joined) -> Result<(), St
     within(VIEWS_WITHIN, async || {
         let shown = position_everywhere(&case.world, owner, &lost.token).await?;
         shown.map_or(Ok(()), |position| {
-            Err(format!(
-                "the token of {name}'s lost entry has the position {position}"
-            ))
+            Err(format!("the token of {name}'s lost entry has the position {position}"))
         })
     })
     .await?;
@@ -178,11 +171,9 @@ async fn is_refused(case: &Case, owner: &Caller, lost: &Joined) -> Result<(), St
 /// The new entry has the index of a lost one, whose pass a surviving shard may have recorded.
 async fn reserve(case: &Case, owner: &Caller, joined: &Joined) -> Result<(), String> {
     let wanted = wanted(&case.tour, owner, &joined.token);
-    super::eventually(
-        async || match owner.ask("POST", "/seats/reserve", &wanted).await {
-            Reply::Answered(201, _) => Ok(()),
-            reply => Err(format!("{} cannot reserve: {reply:?}", owner.name())),
-        },
-    )
+    super::eventually(async || match owner.ask("POST", "/seats/reserve", &wanted).await {
+        Reply::Answered(201, _) => Ok(()),
+        reply => Err(format!("{} cannot reserve: {reply:?}", owner.name())),
+    })
     .await
 }

@@ -98,10 +98,7 @@ impl Tour {
 
     /// The repair may have paused the sale. Otherwise this request has no effect, or is refused.
     pub async fn resume(&self) {
-        let (path, change) = (
-            format!("/events/{}/sale", self.night),
-            json!({"action": "resume"}),
-        );
+        let (path, change) = (format!("/events/{}/sale", self.night), json!({"action": "resume"}));
         self.organizer.ask("PATCH", &path, &change).await;
     }
 }
@@ -138,25 +135,14 @@ impl Fan {
 ///
 /// # Errors
 /// They differ, or one has no answer or no position.
-pub(super) async fn position_everywhere(
-    world: &World,
-    owner: &Caller,
-    token: &str,
-) -> Result<Option<u64>, String> {
+pub(super) async fn position_everywhere(world: &World, owner: &Caller, token: &str) -> Result<Option<u64>, String> {
     let (holder, members) = (owner.with_token(token), world.members().into_iter());
     let running = (0..).zip(members).filter(|(_, node)| !world.is_down(*node));
     let mut shown = Vec::new();
-    for at in running
-        .map(|it| it.0)
-        .chain([holder.client.random().next()])
-    {
-        let reply = holder
-            .ask_at(at, "GET", "/queue/status", &Value::Null)
-            .await;
+    for at in running.map(|it| it.0).chain([holder.client.random().next()]) {
+        let reply = holder.ask_at(at, "GET", "/queue/status", &Value::Null).await;
         shown.push(match &reply {
-            Reply::Answered(200, status) if status["queue_position"].is_u64() => {
-                status["queue_position"].as_u64()
-            }
+            Reply::Answered(200, status) if status["queue_position"].is_u64() => status["queue_position"].as_u64(),
             _ if reply.code() == "QUEUE_TOKEN_INVALID" => None,
             _ => return Err(format!("{} reads the status {reply:?}", owner.name())),
         });

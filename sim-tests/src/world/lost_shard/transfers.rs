@@ -149,8 +149,7 @@ impl Transfers {
 
     fn note_file(&mut self, file: &Value) -> Option<String> {
         let id = file["file_id"].as_str()?.to_owned();
-        self.files
-            .insert(id.clone(), file["total"]["amount"].as_u64()?);
+        self.files.insert(id.clone(), file["total"]["amount"].as_u64()?);
         Some(id)
     }
 
@@ -175,9 +174,7 @@ impl Transfers {
             && self.treasurer.client.random().percent(50)
         {
             let path = format!("{FILES}/{id}");
-            self.treasurer
-                .try_during(loss, "DELETE", &path, &Value::Null)
-                .await;
+            self.treasurer.try_during(loss, "DELETE", &path, &Value::Null).await;
         }
         self.is_reversal_confirmed = self.confirm_reversal(loss).await.is_some();
     }
@@ -189,9 +186,7 @@ impl Transfers {
     async fn confirm_reversal(&self, loss: &Loss) -> Option<()> {
         let (day, euros) = (today(), PRICE / 100);
         let reference = &self.orders[&Role::Reversed].reference;
-        let file = json!(format!(
-            "{day};{euros}.00;out;{reference}\n{day};1.00;out;Bank fee\n"
-        ));
+        let file = json!(format!("{day};{euros}.00;out;{reference}\n{day};1.00;out;Bank fee\n"));
         let path = format!("{STATEMENTS}?columns=1:date,2:amount,3:direction,4:reference");
         let imported = self.post_during(loss, &path, &file).await?;
         let debit = list(&imported["entries"]).find(|it| it["reason"] == "reversal")?;
@@ -227,10 +222,7 @@ impl Transfers {
             let mut entries = list(&shown["entries"]).filter(is_about);
             let is_relisted = entries.any(|it| it["relisted"] == true);
             let (is_kept, kind) = if self.booked.contains(text_id) {
-                (
-                    order.as_ref().is_some_and(Order::was_paid),
-                    "payment_returned",
-                )
+                (order.as_ref().is_some_and(Order::was_paid), "payment_returned")
             } else {
                 (order.is_some(), "reservation_lost")
             };
@@ -278,9 +270,7 @@ impl Transfers {
         let decisions = returns.map(|it| (it, "return"));
         for (entry, action) in decisions.chain(list(&shown["notices"]).map(|it| (it, "dismiss"))) {
             let path = format!("{BANK}/entries/{}", text_of(entry, "entry_id")?);
-            treasurer
-                .require("POST", &path, &json!({ "action": action }))
-                .await?;
+            treasurer.require("POST", &path, &json!({ "action": action })).await?;
         }
         treasurer.ask("POST", FILES, &Value::Null).await;
         let shown = self.overview().await?;

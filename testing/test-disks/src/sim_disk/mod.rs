@@ -127,9 +127,7 @@ impl SimDisk {
         let survivors = match mode {
             CrashMode::KeepAll => return loss,
             CrashMode::LoseUnsynced => 0,
-            CrashMode::KeepPrefix | CrashMode::KeepSubset => {
-                state.rng.index(state.unsynced_names.len() + 1)
-            }
+            CrashMode::KeepPrefix | CrashMode::KeepSubset => state.rng.index(state.unsynced_names.len() + 1),
         };
         loss.operations += state.unsynced_names.len() - survivors;
         for op in state.unsynced_names.drain(..).take(survivors) {
@@ -250,9 +248,7 @@ impl SimDisk {
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
-        self.state
-            .lock()
-            .expect("no code panics while it holds the disk")
+        self.state.lock().expect("no code panics while it holds the disk")
     }
 }
 
@@ -283,9 +279,7 @@ impl State {
 
     fn check_quota(&self, growth: u64) -> io::Result<()> {
         match self.quota_bytes {
-            Some(quota) if self.used_bytes() + growth > quota => {
-                Err(io::ErrorKind::StorageFull.into())
-            }
+            Some(quota) if self.used_bytes() + growth > quota => Err(io::ErrorKind::StorageFull.into()),
             _ => Ok(()),
         }
     }

@@ -116,9 +116,7 @@ impl VolatileCacheDisk {
     async fn open_file(&self, path: &str, create: bool) -> io::Result<Arc<dyn File>> {
         let mut names = self.names.lock().await;
         let inode = match self.existing(&mut names, path).await {
-            Err(error) if error.kind() == io::ErrorKind::NotFound && create => {
-                self.create(&mut names, path).await?
-            }
+            Err(error) if error.kind() == io::ErrorKind::NotFound && create => self.create(&mut names, path).await?,
             other => other?,
         };
         let policy = self.policy.clone();
@@ -146,8 +144,7 @@ impl VolatileCacheDisk {
         names.visible.insert(to.to_owned(), inode);
         names.removed.insert(from.to_owned());
         let (from, to) = (from.to_owned(), to.to_owned());
-        self.change_names(&mut names, NameOp::Move { from, to })
-            .await
+        self.change_names(&mut names, NameOp::Move { from, to }).await
     }
 
     async fn remove_file(&self, path: &str) -> io::Result<()> {
@@ -155,8 +152,7 @@ impl VolatileCacheDisk {
         self.existing(&mut names, path).await?;
         names.visible.remove(path);
         names.removed.insert(path.to_owned());
-        self.change_names(&mut names, NameOp::Remove(path.to_owned()))
-            .await
+        self.change_names(&mut names, NameOp::Remove(path.to_owned())).await
     }
 
     /// Writes back the changes of names in `dir`, and those in other directories that they depend on, in

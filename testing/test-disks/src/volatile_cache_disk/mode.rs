@@ -51,9 +51,7 @@ impl Policy {
     pub(super) fn new(mode: CacheMode) -> Self {
         let (early_writes, honest_syncs) = match mode {
             CacheMode::HonestSyncs { early_writes } => (early_writes.map(SplitMix64), None),
-            CacheMode::IgnoredSyncs { seed } => {
-                (None, Some(SplitMix64(seed).below(HONEST_SYNCS_MAX)))
-            }
+            CacheMode::IgnoredSyncs { seed } => (None, Some(SplitMix64(seed).below(HONEST_SYNCS_MAX))),
         };
         Self {
             early_writes: Mutex::new(early_writes),
@@ -63,10 +61,7 @@ impl Policy {
 
     /// A random number in `0..length`; `None` without early write-back.
     pub(super) fn random_index(&self, length: usize) -> Option<usize> {
-        let mut rng = self
-            .early_writes
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner);
+        let mut rng = self.early_writes.lock().unwrap_or_else(PoisonError::into_inner);
         rng.as_mut().map(|rng| rng.index(length))
     }
 

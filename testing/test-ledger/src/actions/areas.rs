@@ -18,9 +18,7 @@ const POOL_CAPACITIES: [u32; 6] = [0, 2, 5, 5, 12, 40];
 fn correct(world: &mut dyn Scenario) -> Option<()> {
     let mut plan = world.plan()?;
     let is_standing = |at: &usize| matches!(plan.sections[*at].layout, Layout::Standing { .. });
-    let standing = world
-        .rng
-        .pick((0..plan.sections.len()).filter(is_standing))?;
+    let standing = world.rng.pick((0..plan.sections.len()).filter(is_standing))?;
     match world.rng.below(4) {
         // Most events stay without areas, so that tickets are resold and seats are searched for.
         _ if !plan.has_areas() && world.rng.one_in(2) => return None,
@@ -47,9 +45,7 @@ pub fn append(world: &World, plan: &mut EventPlan) {
     let mut section = SectionPlan {
         layout: Layout::Standing { capacity: 1 },
         area: Some(added(
-            world
-                .rng
-                .weighted(&[(4, Admission), (2, Extra), (1, Donation)]),
+            world.rng.weighted(&[(4, Admission), (2, Extra), (1, Donation)]),
             &[],
         )),
         ..plan.sections[other].clone()
@@ -77,30 +73,18 @@ pub fn added(kind: AreaKind, pools: &[(u16, u32)]) -> Box<Area> {
 fn vary_terms(world: &World, plan: &mut EventPlan, at: usize) {
     use Audience::{Closed, Code, Office, Public};
     let (rng, now, section) = (&world.rng, world.now, &plan.sections[at]);
-    let kind = section
-        .area
-        .as_ref()
-        .map_or(AreaKind::Admission, |it| it.kind);
+    let kind = section.area.as_ref().map_or(AreaKind::Admission, |it| it.kind);
     let first = (section.shard.0 * 2 + u16::from(kind != AreaKind::Admission)) * POOLS;
-    let pools = (first..first + POOLS)
-        .filter(|_| rng.one_in(2))
-        .map(|number| {
-            let known = plan
-                .areas()
-                .flat_map(|it| &it.pools)
-                .find(|it| it.number == number);
-            let capacity = rng.one_of(&POOL_CAPACITIES);
-            known.copied().unwrap_or(CapacityPool { number, capacity })
-        });
+    let pools = (first..first + POOLS).filter(|_| rng.one_in(2)).map(|number| {
+        let known = plan.areas().flat_map(|it| &it.pools).find(|it| it.number == number);
+        let capacity = rng.one_of(&POOL_CAPACITIES);
+        known.copied().unwrap_or(CapacityPool { number, capacity })
+    });
     let area = Area {
         kind,
         audience: rng.weighted(&[(9, Public), (2, Code), (1, Office), (1, Closed)]),
         opens_at: rng.weighted(&[(7, Timestamp(0)), (1, now.plus_ms(5_000))]),
-        ends_at: rng.weighted(&[
-            (4, NEVER),
-            (1, now.plus_ms(8_000)),
-            (1, now.plus_ms(90_000)),
-        ]),
+        ends_at: rng.weighted(&[(4, NEVER), (1, now.plus_ms(8_000)), (1, now.plus_ms(90_000))]),
         is_added: section.is_added(),
         pools: pools.collect(),
     };
@@ -114,10 +98,7 @@ fn vary_terms(world: &World, plan: &mut EventPlan, at: usize) {
 }
 
 fn resize_pool(world: &World, plan: &mut EventPlan) -> Option<()> {
-    let number = world
-        .rng
-        .pick(plan.areas().flat_map(|it| &it.pools))?
-        .number;
+    let number = world.rng.pick(plan.areas().flat_map(|it| &it.pools))?.number;
     set_capacity(plan, number, world.rng.one_of(&POOL_CAPACITIES));
     Some(())
 }
@@ -134,12 +115,8 @@ pub fn set_capacity(plan: &mut EventPlan, pool: u16, capacity: u32) {
 /// The places of a pool's members that orders have, and their tickets that are listed for resale.
 pub fn taken(ledger: &Ledger, plan: &EventPlan, pool: &CapacityPool) -> u32 {
     let (seats, event) = (ledger.seats(), plan.event);
-    let is_member = |key: SectionKey| {
-        plan.area(key.section)
-            .is_some_and(|it| it.pools.contains(pool))
-    };
+    let is_member = |key: SectionKey| plan.area(key.section).is_some_and(|it| it.pools.contains(pool));
     let members = seats.sections(event).filter(|it| is_member(it.key()));
-    let places =
-        members.map(|it| it.counts().taken() + seats.seats_on_sale(it.key()).count() as u32);
+    let places = members.map(|it| it.counts().taken() + seats.seats_on_sale(it.key()).count() as u32);
     places.sum()
 }

@@ -59,11 +59,7 @@ pub fn create(world: &mut dyn Scenario) -> Option<()> {
                 rows,
                 seats_per_row,
                 accessible: vec![SeatNo(0)],
-                absent: world
-                    .rng
-                    .one_of(&[None, Some(SeatNo(3))])
-                    .into_iter()
-                    .collect(),
+                absent: world.rng.one_of(&[None, Some(SeatNo(3))]).into_iter().collect(),
                 ..Grid::default()
             }),
         };
@@ -155,9 +151,7 @@ fn vary_rules(world: &World, plan: &mut EventPlan) {
         returns: terms(true),
         resale: terms(false),
         is_personal: world.rng.one_in(12),
-        ends_at: world
-            .rng
-            .one_of(&[Timestamp(0), Timestamp(0), now.plus_ms(600_000)]),
+        ends_at: world.rng.one_of(&[Timestamp(0), Timestamp(0), now.plus_ms(600_000)]),
         law: None,
     };
     if world.has_version(version::BANK_TRANSFERS) {
@@ -188,10 +182,7 @@ fn voucher(world: &World, number: u16) -> Voucher {
         number,
         name: String::new(),
         codes: match number {
-            2 => VoucherCodes::Single {
-                key: [2; 16],
-                count: 2,
-            },
+            2 => VoucherCodes::Single { key: [2; 16], count: 2 },
             _ => VoucherCodes::Common(format!("CODE{number}")),
         },
         discount: world.rng.one_of(&[
@@ -262,9 +253,7 @@ fn remove(world: &mut dyn Scenario) -> Option<()> {
 fn join(world: &mut dyn Scenario) -> Option<()> {
     let is_any = world.rng.one_in(4);
     let plans = world.plans.iter();
-    let plan = world
-        .rng
-        .pick(plans.filter(|it| is_any || it.rules.queue.is_some()))?;
+    let plan = world.rng.pick(plans.filter(|it| is_any || it.rules.queue.is_some()))?;
     let buyers = (0..world.rng.below(10)).map(|_| BuyerId(world.rng.below(12) as u128));
     let (event, buyers): (_, Vec<_>) = (plan.event, buyers.collect());
     let shard = plan.rules.waiting_room_shard;
@@ -312,17 +301,12 @@ fn link_mailbox(world: &mut dyn Scenario) -> Option<()> {
 }
 
 fn join_unverified(world: &mut dyn Scenario) -> Option<()> {
-    let plan = world
-        .plan_or_phase()
-        .filter(|plan| plan.rules.queue.is_some())?;
+    let plan = world.plan_or_phase().filter(|plan| plan.rules.queue.is_some())?;
     let join = |_| {
         let buyer = BuyerId(world.rng.below(5) as u128);
         (buyer, world.rng.one_of(&[1, 1, 2, 2, 3, 3, 0]))
     };
-    let (event, joins) = (
-        plan.event,
-        Vec::from_iter((0..world.rng.below(4)).map(join)),
-    );
+    let (event, joins) = (plan.event, Vec::from_iter((0..world.rng.below(4)).map(join)));
     let shard = plan.rules.waiting_room_shard;
     let mailboxes = joins.iter().map(|it| mailbox_of(it.0)).collect();
     world.attempt(
@@ -336,9 +320,7 @@ fn join_unverified(world: &mut dyn Scenario) -> Option<()> {
 }
 
 fn draw(world: &mut dyn Scenario) -> Option<()> {
-    let plan = world
-        .plan_or_phase()
-        .filter(|plan| plan.rules.queue.is_some())?;
+    let plan = world.plan_or_phase().filter(|plan| plan.rules.queue.is_some())?;
     draw_in(world, plan.rules.waiting_room_shard)
 }
 

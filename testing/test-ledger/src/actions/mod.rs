@@ -40,10 +40,7 @@ pub fn play_all<S: Scenario>(scenario: &mut S, own: &[(usize, Action<S>)], comma
         tours::add_phase(scenario);
     }
     let (shared, rng) = (all(), &scenario.world().rng);
-    let weights = shared
-        .iter()
-        .map(|it| it.0)
-        .chain(own.iter().map(|it| it.0));
+    let weights = shared.iter().map(|it| it.0).chain(own.iter().map(|it| it.0));
     let weights = weights.map(|weight| weight * rng.one_of(&[0, 1, 1, 1, 6]));
     let weights: Vec<(usize, usize)> = weights.zip(0..).collect();
     while scenario.world().entries().len() < commands {

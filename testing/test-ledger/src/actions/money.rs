@@ -55,15 +55,9 @@ pub fn refund(world: &mut dyn Scenario) -> Option<()> {
     };
     let amount = world.amount();
     let scope = match world.rng.below(6) {
-        0 | 1 => RefundScope::Amount {
-            amount: Money(amount),
-        },
-        2 => RefundScope::Credit {
-            amount: Money(amount),
-        },
-        3 => RefundScope::WithdrawCredit {
-            amount: Money(amount),
-        },
+        0 | 1 => RefundScope::Amount { amount: Money(amount) },
+        2 => RefundScope::Credit { amount: Money(amount) },
+        3 => RefundScope::WithdrawCredit { amount: Money(amount) },
         _ => RefundScope::Tickets {
             tickets,
             fee: Money(world.rng.one_of(&[0, amount])),
@@ -109,10 +103,7 @@ fn dispute(world: &mut dyn Scenario) -> Option<()> {
     use DisputeStatus::{Bounced, ChargedBack, Won};
     let phase = world.rng.one_of(&[OrderPhase::Paid, OrderPhase::Refunding]);
     let order = world.order(phase)?;
-    let id = world
-        .rng
-        .one_of(&[0, 0, 0, 1, 2, 3, 4, 5, 6, 7, 8])
-        .to_string();
+    let id = world.rng.one_of(&[0, 0, 0, 1, 2, 3, 4, 5, 6, 7, 8]).to_string();
     let known = world.shard(order.id.home()).dispute(order.id, &id);
     let reports = known.map_or(0, |known| known.reports);
     let report = RecordDispute {
@@ -121,9 +112,7 @@ fn dispute(world: &mut dyn Scenario) -> Option<()> {
         opened_s: Some(order.opened_s.seconds()),
         id,
         earlier_reports: world.rng.one_of(&[reports, reports, reports, 0]),
-        status: world
-            .rng
-            .one_of(&[ChargedBack, ChargedBack, Won, Won, Won, Bounced]),
+        status: world.rng.one_of(&[ChargedBack, ChargedBack, Won, Won, Won, Bounced]),
         amount: Money(world.rng.one_of(&[0, 1, 700, u64::MAX])),
         reason: "refusé".repeat(world.rng.one_of(&[1, 20])),
         carried: carried(world, &order),
@@ -194,11 +183,8 @@ fn carry_loss(world: &mut dyn Scenario) -> Option<()> {
     let order = &world.rng.pick(orders)?.clone();
     let link = order.exchanged_from()?;
     let old = world.shard(link.order.home()).order(link.order);
-    let stated =
-        old.and_then(|old| Some(old.later_exchanges().find(|it| it.order == order.id)?.loss));
-    let amounts = world
-        .rng
-        .one_of(&[&[0, 0, 1][..], &[0, 0, 0, 1, 300, 700, u64::MAX]]);
+    let stated = old.and_then(|old| Some(old.later_exchanges().find(|it| it.order == order.id)?.loss));
+    let amounts = world.rng.one_of(&[&[0, 0, 1][..], &[0, 0, 0, 1, 300, 700, u64::MAX]]);
     let [charged_back, failed, refunded, cancelled] = [(); 4].map(|()| world.rng.one_of(amounts));
     let any = CarriedLoss {
         charged_back: Money(charged_back),
@@ -262,9 +248,7 @@ fn decide(world: &mut dyn Scenario) -> Option<()> {
     let command = match doubt {
         Doubt::Refund => Command::DecideRefund {
             order,
-            places: world
-                .rng
-                .one_of(&[PlaceMask::NONE, first, valid, PlaceMask::ALL]),
+            places: world.rng.one_of(&[PlaceMask::NONE, first, valid, PlaceMask::ALL]),
         },
         Doubt::Debt => Command::DecideDebt {
             order,

@@ -64,9 +64,7 @@ pub fn open_for(world: &mut dyn Scenario, event: EventId) -> Option<OrderId> {
     let is_by_office = wants_office && buyer.0 >= world.mix.first_office_buyer as u128;
     let has_codes = !plan.rules.vouchers.is_empty() || world.mix.has_unusual_values;
     let phases = tours::phases(world, plan.tour_id()).filter(|_| !world.rng.one_in(5));
-    let phases: Vec<u8> = phases
-        .filter_map(|it| Some(it.rules.phase()?.number))
-        .collect();
+    let phases: Vec<u8> = phases.filter_map(|it| Some(it.rules.phase()?.number)).collect();
     let phase = if phases.is_empty() {
         0
     } else {
@@ -97,9 +95,7 @@ pub fn open_order(world: &mut dyn Scenario, open: OpenOrder) -> Option<OrderId> 
 
 /// Tells a shard the homes of some buyers and cards.
 fn claim_homes(world: &mut dyn Scenario) -> Option<()> {
-    let plan = world
-        .plan()
-        .filter(|_| world.has_version(version::TRANSACTIONS))?;
+    let plan = world.plan().filter(|_| world.has_version(version::TRANSACTIONS))?;
     let claims = (1..=4).flat_map(|number| {
         let home = world.home(&plan, BuyerId(number.into()), plan.first_shard());
         [
@@ -136,10 +132,7 @@ fn hold_legs(world: &mut dyn Scenario, id: OrderId) -> Option<()> {
             continue;
         }
         let hold = HoldLeg {
-            leg: LegKey {
-                order: id,
-                leg: number,
-            },
+            leg: LegKey { order: id, leg: number },
             event: order.event,
             buyer: order.buyer,
             want: leg.want()?,

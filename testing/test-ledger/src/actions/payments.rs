@@ -181,14 +181,9 @@ fn pay_on_hosted_page(world: &mut dyn Scenario) -> Option<()> {
     };
     answer(world, &due, opened);
     let own = PaymentRef::new(account, &reference(id, due.attempt));
-    let others = [
-        PaymentRef::new(account, "second"),
-        PaymentRef::new("c", "first"),
-    ];
+    let others = [PaymentRef::new(account, "second"), PaymentRef::new("c", "first")];
     for _ in 0..world.rng.below(4) {
-        due.step = world
-            .rng
-            .one_of(&[PaymentStep::Authorize, PaymentStep::Capture]);
+        due.step = world.rng.one_of(&[PaymentStep::Authorize, PaymentStep::Capture]);
         let other = others.get(world.rng.below(8));
         let reference = other.unwrap_or(&own).clone();
         answer(world, &due, PaymentResult::Done { reference });
@@ -237,9 +232,7 @@ fn return_in_dashboard(world: &mut dyn Scenario) -> Option<()> {
         return tickets::move_tickets(world);
     }
     let paid = world.shard(order.id.home()).money_of(&order).paid;
-    let more = world
-        .rng
-        .one_of(&[0, 1, 1, 1, 7, 7, 700, paid.0 / 2, paid.0]);
+    let more = world.rng.one_of(&[0, 1, 1, 1, 7, 7, 700, paid.0 / 2, paid.0]);
     record_returned(world, &order, more)
 }
 

@@ -29,8 +29,7 @@ fn failure(world: &World) -> Option<RefundError> {
 /// The refund that a pending call has made, sometimes of less money.
 fn answer_call(world: &mut dyn Scenario) -> Option<()> {
     let calls = world.shards.iter();
-    let calls =
-        calls.flat_map(|it| it.payments_due_of(50, |_, step, _| step == PaymentStep::Refund));
+    let calls = calls.flat_map(|it| it.payments_due_of(50, |_, step, _| step == PaymentStep::Refund));
     let due = world.rng.pick(calls)?;
     let order = world.shard(due.order.home()).order(due.order)?.clone();
     let (status, amount) = (status(world), due.amount.0);
@@ -54,11 +53,7 @@ fn report(world: &mut dyn Scenario) -> Option<()> {
     send(world, &order, rows)
 }
 
-pub(super) fn refund_in_dashboard(
-    world: &mut dyn Scenario,
-    order: &Order,
-    amount: Money,
-) -> Option<()> {
+pub(super) fn refund_in_dashboard(world: &mut dyn Scenario, order: &Order, amount: Money) -> Option<()> {
     let id = format!("{:x}", world.rng.next());
     let refund = ReportedRefund::new(id, amount, RefundStatus::Succeeded);
     send(world, order, vec![refund])
@@ -77,8 +72,7 @@ fn any_refund(world: &World, order: &Order) -> ReportedRefund {
     };
     let known = home.refunds_of(order.id);
     if let Some(known) = rng.pick(known.iter()).filter(|_| rng.one_in(2)) {
-        (refund.id, refund.amount, refund.call) =
-            (known.id.as_str().into(), known.amount, known.claim);
+        (refund.id, refund.amount, refund.call) = (known.id.as_str().into(), known.amount, known.claim);
     } else if rng.one_in(3) {
         use Purpose::{Cancellation, Credit, Fee, Goodwill, Tickets, Unstated};
         refund.request = Some(rng.below(4) as u64);
@@ -87,15 +81,7 @@ fn any_refund(world: &World, order: &Order) -> ReportedRefund {
             failures: rng.one_of(&[0, 0, 1, u8::MAX]),
         });
         refund.claim = Some(Claim {
-            purpose: rng.one_of(&[
-                Unstated,
-                Tickets,
-                Tickets,
-                Cancellation,
-                Goodwill,
-                Credit,
-                Fee,
-            ]),
+            purpose: rng.one_of(&[Unstated, Tickets, Tickets, Cancellation, Goodwill, Credit, Fee]),
             places: PlaceMask(rng.one_of(&[0, 1, 6, u64::MAX])),
             fee: Money(rng.one_of(&[0, 0, world.amount()])),
         });

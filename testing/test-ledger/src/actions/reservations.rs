@@ -16,9 +16,7 @@ pub fn reserve_and_change(world: &mut dyn Scenario) -> Option<()> {
     if !world.has_version(version::RESERVATIONS) {
         return None;
     }
-    let held = world
-        .order(OrderPhase::Held)
-        .filter(|_| world.rng.one_in(2));
+    let held = world.order(OrderPhase::Held).filter(|_| world.rng.one_in(2));
     let (plan, buyer) = match &held {
         Some(order) => (world.plan_of(order.event)?, order.buyer),
         None => (world.plan()?, world.buyer()),
@@ -34,12 +32,7 @@ pub fn reserve_and_change(world: &mut dyn Scenario) -> Option<()> {
     }
 }
 
-fn reserve(
-    world: &mut dyn Scenario,
-    plan: &EventPlan,
-    buyer: BuyerId,
-    earlier: Option<OrderId>,
-) -> Option<OrderId> {
+fn reserve(world: &mut dyn Scenario, plan: &EventPlan, buyer: BuyerId, earlier: Option<OrderId>) -> Option<OrderId> {
     let count = world.rng.one_of(&[2, 3, 6, 16, 24]);
     let mut legs = world.group_legs(plan, count, earlier)?;
     for leg in &mut legs {
@@ -48,9 +41,7 @@ fn reserve(
         }
     }
     let seats: u16 = legs.iter().map(|leg| leg.want.count()).sum();
-    let kinds = world
-        .rng
-        .one_of(&[&[0, 1, 2][..], &[1], &[0], &[0], &[0, 9]]);
+    let kinds = world.rng.one_of(&[&[0, 1, 2][..], &[1], &[0], &[0], &[0, 9]]);
     let count = seats + u16::from(world.rng.one_in(20));
     let office = OfficeOrder {
         until: world.now.plus_ms(world.rng.one_of(&[2_000, DAY_MS])),
@@ -123,10 +114,7 @@ pub fn choose_bank_transfer(world: &mut dyn Scenario) -> Option<()> {
             .plus_ms(world.rng.one_of(&[0, 1_500, 2 * DAY_MS, 46 * DAY_MS])),
     };
     world.attempt(held.id.home(), command)?;
-    assert!(
-        world.has_version(version::BANK_TRANSFERS),
-        "accepted below its version"
-    );
+    assert!(world.has_version(version::BANK_TRANSFERS), "accepted below its version");
     match world.rng.below(4) {
         0 => payments::pay(world, held.id),
         1 => {

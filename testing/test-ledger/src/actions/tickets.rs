@@ -144,11 +144,7 @@ pub fn offer(world: &mut dyn Scenario) -> Option<()> {
     let offer = (!withdraws && !world.is_unusual(8)).then_some(TicketOffer { to, until });
     (to != holder || withdraws || world.is_unusual(2)).then_some(())?;
     tickets.into_iter().take(4).try_for_each(|ticket| {
-        let command = Command::OfferTicket {
-            ticket,
-            holder,
-            offer,
-        };
+        let command = Command::OfferTicket { ticket, holder, offer };
         world.attempt(ticket.shard(), command)
     })
 }
@@ -170,13 +166,10 @@ pub fn accept_together(world: &mut dyn Scenario) -> Option<()> {
     let (first, buyer) = offered(world)?;
     let plan = world.plan_of(first.section.event)?;
     let is_wanted = |id: &TicketId| {
-        *id == first.id
-            || offer_of(world, *id).is_some_and(|it| it.to == buyer) && !world.is_unusual(3)
+        *id == first.id || offer_of(world, *id).is_some_and(|it| it.to == buyer) && !world.is_unusual(3)
     };
     let tickets = world.tickets().map(|it| it.id).filter(is_wanted).collect();
-    world
-        .has_version(version::TICKETS_ACCEPTED_TOGETHER)
-        .then_some(())?;
+    world.has_version(version::TICKETS_ACCEPTED_TOGETHER).then_some(())?;
     let home = world.home(&plan, buyer, first.id.shard());
     world.attempt(home, Command::AcceptTickets { tickets, buyer })
 }
@@ -200,11 +193,7 @@ pub fn resell(world: &mut dyn Scenario) -> Option<()> {
     let resale = (!world.rng.one_in(odds)).then_some(resale);
     let holder = world.mostly(first.buyer);
     tickets.into_iter().try_for_each(|ticket| {
-        let command = Command::ResellTicket {
-            ticket,
-            holder,
-            resale,
-        };
+        let command = Command::ResellTicket { ticket, holder, resale };
         world.attempt(ticket.shard(), command)
     })
 }
@@ -271,30 +260,17 @@ fn scan_anything(world: &mut dyn Scenario) -> Option<()> {
         let (imported, now) = (imported_id(world), world.now);
         scans.push(Scan {
             id: ScanId(world.rng.next() % 12),
-            ticket: world
-                .rng
-                .one_of(&[ticket.id, ticket.id, ticket.id, imported]),
+            ticket: world.rng.one_of(&[ticket.id, ticket.id, ticket.id, imported]),
             revision: world.rng.one_of(&[revision, revision, 0, u16::MAX]),
-            action: world.rng.one_of(&[
-                ScanAction::Entry,
-                ScanAction::Entry,
-                ScanAction::Exit,
-                undo,
-            ]),
-            at: world
+            action: world
                 .rng
-                .one_of(&[now, now, Timestamp(0), Timestamp(u64::MAX)]),
+                .one_of(&[ScanAction::Entry, ScanAction::Entry, ScanAction::Exit, undo]),
+            at: world.rng.one_of(&[now, now, Timestamp(0), Timestamp(u64::MAX)]),
             is_offline: world.rng.one_in(2),
             // Shards below the version of areas ignore it. The last one is empty.
             period: world
                 .rng
-                .one_of(&[
-                    None,
-                    None,
-                    Some((0, now.0)),
-                    Some((now.0, u64::MAX)),
-                    Some((now.0, 0)),
-                ])
+                .one_of(&[None, None, Some((0, now.0)), Some((now.0, u64::MAX)), Some((now.0, 0))])
                 .map(|(from, until)| Period {
                     from: Timestamp(from),
                     until: Timestamp(until),
@@ -324,8 +300,5 @@ fn import(world: &mut dyn Scenario) -> Option<()> {
         is_void: world.rng.one_in(4),
     });
     let (event, tickets) = (plan.event, tickets.collect());
-    world.attempt(
-        plan.sections[0].shard,
-        Command::ImportTickets { event, tickets },
-    )
+    world.attempt(plan.sections[0].shard, Command::ImportTickets { event, tickets })
 }

@@ -171,15 +171,9 @@ pub fn join_with_codes(world: &mut dyn Scenario) -> Option<()> {
         let buyer = BuyerId(world.rng.below(8) as u128);
         (buyer, if world.is_unusual(12) { 0 } else { code })
     };
-    let (event, joins) = (
-        plan.event,
-        Vec::from_iter((0..world.rng.below(4)).map(join)),
-    );
+    let (event, joins) = (plan.event, Vec::from_iter((0..world.rng.below(4)).map(join)));
     let shard = plan.rules.waiting_room_shard;
-    let mailboxes = joins
-        .iter()
-        .map(|it| super::events::mailbox_of(it.0))
-        .collect();
+    let mailboxes = joins.iter().map(|it| super::events::mailbox_of(it.0)).collect();
     world.attempt(
         shard,
         Command::JoinWithCodes {

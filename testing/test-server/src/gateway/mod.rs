@@ -15,10 +15,9 @@ use ledger::payments::{ActionUrl, DisputeStatus, PaymentStep};
 use ledger::{Money, Timestamp};
 use payments::model::{Payment, RefundState, first_state_of};
 use payments::{
-    Checkout, Dispute, DisputeNotice, FailurePage, GatewayAnswer, GatewayTerms, LookUp, NotPayable,
-    Notice, NoticeError, NoticeRequest, Offer, PaymentCall, PaymentGateway, PaymentOrigin,
-    PaymentPage, PaymentReading, ProviderPayment, ProviderRefund, ProviderState, Purchase,
-    read_sandbox_webhook,
+    Checkout, Dispute, DisputeNotice, FailurePage, GatewayAnswer, GatewayTerms, LookUp, NotPayable, Notice,
+    NoticeError, NoticeRequest, Offer, PaymentCall, PaymentGateway, PaymentOrigin, PaymentPage, PaymentReading,
+    ProviderPayment, ProviderRefund, ProviderState, Purchase, read_sandbox_webhook,
 };
 
 /// Signs webhooks.
@@ -113,13 +112,8 @@ impl ScriptedGateway {
             return LookUp::Unknown;
         }
         let payments = self.payments.lock().expect("no panics");
-        match payments
-            .get(call.reference.as_str())
-            .or(payments.get(&call.key))
-        {
-            Some(payment) => {
-                LookUp::Found(ProviderPayment::new(payment.id.as_str(), payment.status))
-            }
+        match payments.get(call.reference.as_str()).or(payments.get(&call.key)) {
+            Some(payment) => LookUp::Found(ProviderPayment::new(payment.id.as_str(), payment.status)),
             None => LookUp::Absent,
         }
     }
@@ -172,10 +166,7 @@ impl PaymentGateway for ScriptedGateway {
         ready(self.refund_now(call)).boxed()
     }
 
-    fn current_dispute<'a>(
-        &'a self,
-        notice: &'a DisputeNotice,
-    ) -> BoxFuture<'a, Result<Dispute, String>> {
+    fn current_dispute<'a>(&'a self, notice: &'a DisputeNotice) -> BoxFuture<'a, Result<Dispute, String>> {
         let status = *self.dispute_status.lock().expect("no panics");
         let dispute = Dispute {
             status: status.unwrap_or(notice.dispute.status),
@@ -185,11 +176,7 @@ impl PaymentGateway for ScriptedGateway {
     }
 
     /// A payment that another instance has made is read as one without refunds.
-    fn read_payment<'a>(
-        &'a self,
-        _: &'a str,
-        reference: &'a str,
-    ) -> BoxFuture<'a, Result<PaymentReading, String>> {
+    fn read_payment<'a>(&'a self, _: &'a str, reference: &'a str) -> BoxFuture<'a, Result<PaymentReading, String>> {
         let payments = self.payments.lock().expect("no panics");
         let reading = payments.get(reference).map(Payment::reading);
         ready(if *self.down.lock().expect("no panics") {
@@ -220,10 +207,7 @@ impl PaymentGateway for ScriptedGateway {
         Ok(vec![notice])
     }
 
-    fn origin_of<'a>(
-        &'a self,
-        reference: &'a str,
-    ) -> BoxFuture<'a, Result<Option<PaymentOrigin>, String>> {
+    fn origin_of<'a>(&'a self, reference: &'a str) -> BoxFuture<'a, Result<Option<PaymentOrigin>, String>> {
         let payments = self.payments.lock().expect("no panics");
         let origin = payments.get(reference).map(|it| PaymentOrigin {
             order: it.order.clone(),
@@ -232,11 +216,7 @@ impl PaymentGateway for ScriptedGateway {
         ready(Ok(origin)).boxed()
     }
 
-    fn list<'a>(
-        &'a self,
-        _: Timestamp,
-        _: Option<&'a str>,
-    ) -> BoxFuture<'a, Result<PaymentPage, String>> {
+    fn list<'a>(&'a self, _: Timestamp, _: Option<&'a str>) -> BoxFuture<'a, Result<PaymentPage, String>> {
         let created_at = *self.lists_at.lock().expect("no panics");
         let all = self.payments.lock().expect("no panics");
         let payments = all.values().filter_map(|it| Some(listed(it, created_at?)));
@@ -251,13 +231,9 @@ impl PaymentGateway for ScriptedGateway {
         .boxed()
     }
 
-    fn list_failed_refunds<'a>(
-        &'a self,
-        _: Option<&'a str>,
-    ) -> BoxFuture<'a, Result<FailurePage, String>> {
+    fn list_failed_refunds<'a>(&'a self, _: Option<&'a str>) -> BoxFuture<'a, Result<FailurePage, String>> {
         let all = self.payments.lock().expect("no panics");
-        let has_failure =
-            |it: &&Payment| it.refunds.iter().any(|it| it.status == RefundState::Failed);
+        let has_failure = |it: &&Payment| it.refunds.iter().any(|it| it.status == RefundState::Failed);
         let payments = all.values().filter(has_failure);
         let payments = payments.map(|it| it.id.as_str().into()).collect();
         let next = None;

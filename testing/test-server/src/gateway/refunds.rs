@@ -86,10 +86,7 @@ impl ScriptedGateway {
     }
 }
 
-fn paid_for<'a>(
-    payments: &'a mut BTreeMap<String, Payment>,
-    order: &str,
-) -> Option<&'a mut Payment> {
+fn paid_for<'a>(payments: &'a mut BTreeMap<String, Payment>, order: &str) -> Option<&'a mut Payment> {
     let mut all = payments.values_mut();
     all.find(|it| it.order == order && it.captured_amount > 0)
 }
@@ -106,12 +103,7 @@ fn refund_by_hand(payment: &mut Payment, amount: u64) -> String {
 }
 
 /// The payment with this id. If a test has recorded it in the ledger only, it is added as captured.
-fn captured<'a>(
-    payments: &'a mut BTreeMap<String, Payment>,
-    id: &str,
-    order: &str,
-    amount: Money,
-) -> &'a mut Payment {
+fn captured<'a>(payments: &'a mut BTreeMap<String, Payment>, id: &str, order: &str, amount: Money) -> &'a mut Payment {
     payments.entry(id.to_owned()).or_insert_with(|| {
         let authorization = PaymentCall {
             key: id.to_owned(),

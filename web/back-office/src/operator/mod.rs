@@ -6,8 +6,7 @@ use axum::response::{IntoResponse, Response};
 use web::page_headers::page_headers;
 
 /// Allows only files of the same origin, no inline code, and no embedding in frames.
-const CONTENT_SECURITY_POLICY: &str =
-    "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+const CONTENT_SECURITY_POLICY: &str = "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
 const CSS: &str = "text/css; charset=utf-8";
 const JS: &str = "text/javascript; charset=utf-8";

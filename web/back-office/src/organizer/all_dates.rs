@@ -116,14 +116,8 @@ pub fn is_all(value: &str) -> bool {
 #[derive(Serialize, Deserialize)]
 pub enum Change {
     Event(Box<ChangeRequest>),
-    NewVoucher {
-        key: String,
-        request: Box<VoucherRequest>,
-    },
-    Voucher {
-        number: u16,
-        request: VoucherChange,
-    },
+    NewVoucher { key: String, request: Box<VoucherRequest> },
+    Voucher { number: u16, request: VoucherChange },
 }
 
 #[derive(Template)]
@@ -148,12 +142,7 @@ struct ResultLine {
 
 impl Change {
     /// Sends the change for the event `id`, and answers as [`Self::results`].
-    pub async fn apply(
-        &self,
-        visitor: &Visitor,
-        id: &str,
-        back: &str,
-    ) -> Result<Response, Refusal> {
+    pub async fn apply(&self, visitor: &Visitor, id: &str, back: &str) -> Result<Response, Refusal> {
         let caller = visitor.caller();
         let dates = match self {
             Self::Event(request) => {
@@ -183,24 +172,14 @@ impl Change {
     }
 
     /// Leads to the path `back`: directly after a change of one date, and otherwise through the results.
-    pub fn results(
-        &self,
-        visitor: &Visitor,
-        id: &str,
-        back: &str,
-        dates: Vec<DateChange>,
-    ) -> Response {
+    pub fn results(&self, visitor: &Visitor, id: &str, back: &str, dates: Vec<DateChange>) -> Response {
         if dates.is_empty() {
             return redirect(back);
         }
         let language = visitor.language;
         let (o, p) = (OrganizerTexts::of(language), ProductionTexts::of(language));
         let line = |date: DateChange| ResultLine {
-            when: date_label(
-                language,
-                date.starts_at.as_deref(),
-                date.time_zone.as_deref(),
-            ),
+            when: date_label(language, date.starts_at.as_deref(), date.time_zone.as_deref()),
             is_done: date.status == ItemStatus::Done,
             result: match (date.status, &date.refusal) {
                 (ItemStatus::Done, _) => o.saved.to_owned(),

@@ -75,9 +75,7 @@ fn number(text: &str, decimals: usize) -> Option<u64> {
     let last = separators().next_back();
     let splits_decimals = last.is_some_and(|(at, separator)| {
         let behind = text.len() - at - 1;
-        let same = separators()
-            .filter(|(_, other)| *other == separator)
-            .count();
+        let same = separators().filter(|(_, other)| *other == separator).count();
         let is_thousands = behind == 3 && decimals != 3 && separators().count() == same;
         same == 1 && !is_thousands
     });
@@ -88,17 +86,11 @@ fn number(text: &str, decimals: usize) -> Option<u64> {
     let groups: Vec<&str> = whole.split(['.', ',']).collect();
     let has_size = |groups: &[&str], size: usize| groups.iter().all(|group| group.len() == size);
     // As in India: 1,25,000.
-    let has_lakhs =
-        matches!(&groups[..], [_, middle @ .., last] if last.len() == 3 && has_size(middle, 2));
+    let has_lakhs = matches!(&groups[..], [_, middle @ .., last] if last.len() == 3 && has_size(middle, 2));
     let is_grouped = has_size(&groups[1..], 3) || (has_lakhs && !whole.contains('.'));
     let whole = groups.concat();
     let is_number = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    if whole.is_empty()
-        || !is_grouped
-        || !is_number(&whole)
-        || !is_number(fraction)
-        || fraction.len() > decimals
-    {
+    if whole.is_empty() || !is_grouped || !is_number(&whole) || !is_number(fraction) || fraction.len() > decimals {
         return None;
     }
     format!("{whole}{fraction:0<decimals$}").parse().ok()

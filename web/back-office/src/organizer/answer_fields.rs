@@ -44,9 +44,9 @@ impl AnswerFields {
         let (h, a) = (HolderTexts::of(language), AnswerTexts::of(language));
         let tickets = legends.len();
         let group = |(ticket, legend): (Option<usize>, String)| {
-            let asked = questions.iter().filter(|question| {
-                question.per_order == ticket.is_none() && is_asked(question, ticket)
-            });
+            let asked = questions
+                .iter()
+                .filter(|question| question.per_order == ticket.is_none() && is_asked(question, ticket));
             let fields = asked.map(|question| Field::new(h, question, ticket));
             Group {
                 legend,
@@ -57,12 +57,7 @@ impl AnswerFields {
         let groups = (0..).map(Some).zip(legends);
         let groups = groups.chain([(None, a.whole_order.to_owned())]).map(group);
         let groups = groups.filter(|group| !group.fields.is_empty()).collect();
-        Self {
-            h,
-            a,
-            groups,
-            tickets,
-        }
+        Self { h, a, groups, tickets }
     }
 
     pub fn is_empty(&self) -> bool {

@@ -9,8 +9,7 @@ use sale::tickets::words::order_name;
 use serde::Deserialize;
 use web::shop::event_facts::dated_name;
 use web::shop::{
-    Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, invalid_form, private_html,
-    redirect,
+    Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, invalid_form, private_html, redirect,
 };
 
 use super::answer_fields::AnswerFields;
@@ -50,12 +49,9 @@ impl AnswersPage {
         let questions = [&view.questions[..], &view.order_questions[..]].concat();
         let legends = (1..).zip(&view.tickets);
         let legends = legends.map(|(number, ticket)| legend(language, number, ticket));
-        let mut answers = AnswerFields::new(
-            language,
-            &questions,
-            legends.collect(),
-            |question, ticket| ticket.is_none_or(|at| view.tickets[at].is_asked(question)),
-        );
+        let mut answers = AnswerFields::new(language, &questions, legends.collect(), |question, ticket| {
+            ticket.is_none_or(|at| view.tickets[at].is_asked(question))
+        });
         let a = AnswerTexts::of(language);
         Ok(Self {
             frame: visitor.frame(a.title).about(&visitor.shop, &order.event_id),
@@ -73,11 +69,7 @@ impl AnswersPage {
     }
 }
 
-pub async fn show(
-    visitor: &Visitor,
-    Id(id): Id,
-    Params(query): Params<AnswersQuery>,
-) -> PageResult {
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<AnswersQuery>) -> PageResult {
     let mut page = AnswersPage::read(visitor, &id).await?;
     page.is_saved = query.saved;
     Ok(private_html(&page))

@@ -8,10 +8,7 @@ use locale::format::fill;
 use serde::Deserialize;
 use web::shop::format::number;
 use web::shop::own_path::encode;
-use web::shop::{
-    Frame, Language, PageResult, Params, Refusal, Visitor, private_html, private_html_with,
-    redirect,
-};
+use web::shop::{Frame, Language, PageResult, Params, Refusal, Visitor, private_html, private_html_with, redirect};
 
 use super::ending::EndingPage;
 use super::events::when;
@@ -58,12 +55,7 @@ pub async fn show(visitor: &Visitor, Params(params): Params<PageQuery>) -> PageR
     };
     let call = calls::archived_events().query(&query);
     let list = visitor.person()?.send(call).await?;
-    let next = |after: String| {
-        format!(
-            "/organizer/archive?search={}&after={after}",
-            encode(&search)
-        )
-    };
+    let next = |after: String| format!("/organizer/archive?search={}&after={after}", encode(&search));
     let next = list.next.map(next);
     let a = ArchiveTexts::of(language);
     let events = list.events.into_iter();

@@ -5,9 +5,7 @@ use api_types::client::calls;
 use api_types::versions::VersionQuery;
 use askama::Template;
 use locale::format::fill;
-use web::shop::{
-    Done, Form, Frame, PageResult, Params, Refusal, Visitor, private_html_with, redirect,
-};
+use web::shop::{Done, Form, Frame, PageResult, Params, Refusal, Visitor, private_html_with, redirect};
 
 use super::form_state::FormState;
 use crate::texts::{BackupTexts, OrganizerTexts};
@@ -40,10 +38,7 @@ pub async fn save(visitor: &Visitor, form: Form) -> PageResult {
     };
     match NewBackupPlace::of_form(|name| form.get(name)) {
         None => input.refuse("kind", b.no_kind),
-        Some(place) => match caller
-            .send(calls::backup_place_change(&place).query(&query))
-            .await
-        {
+        Some(place) => match caller.send(calls::backup_place_change(&place).query(&query)).await {
             Ok(()) => return Ok(redirect(&format!("{PATH}?done=moved"))),
             Err(refusal) => {
                 let (field, why) = explain(b, &refusal).ok_or(refusal)?;

@@ -2,8 +2,8 @@
 
 use api::bodies::BodyRule;
 use api_types::bank::{
-    BankAction, BankEntryView, BankImport, BankImportQuery, BankNoticeKind, BankNoticeView,
-    BankOverview, BankReason, BankResolution, HeldReason, PayoutTransferView,
+    BankAction, BankEntryView, BankImport, BankImportQuery, BankNoticeKind, BankNoticeView, BankOverview, BankReason,
+    BankResolution, HeldReason, PayoutTransferView,
 };
 use api_types::client::calls;
 use api_types::orders::{OrderState, Price};
@@ -18,8 +18,7 @@ use serde::Deserialize;
 use web::shop::render::private_file;
 use web::shop::texts::problem_text;
 use web::shop::{
-    Caller, Form, Frame, Language, PageResult, Params, Refusal, Visitor, form_status,
-    private_html_with, redirect,
+    Caller, Form, Frame, Language, PageResult, Params, Refusal, Visitor, form_status, private_html_with, redirect,
 };
 
 use super::bank_columns::{self, Side};
@@ -97,9 +96,7 @@ impl BankPage {
         let b = self.b;
         match entry.reason {
             _ if entry.posted => (b.posted, b.posted_more),
-            Some(BankReason::Reversal)
-                if self.offers(entry, "reverse") || self.offers(entry, "refund") =>
-            {
+            Some(BankReason::Reversal) if self.offers(entry, "reverse") || self.offers(entry, "refund") => {
                 (b.reversal, b.debit_more)
             }
             reason => reason_texts(b, reason),
@@ -157,10 +154,7 @@ impl BankPage {
 }
 
 /// Title and advice.
-pub(super) fn reason_texts(
-    b: &BankStatementTexts,
-    reason: Option<BankReason>,
-) -> (&'static str, &'static str) {
+pub(super) fn reason_texts(b: &BankStatementTexts, reason: Option<BankReason>) -> (&'static str, &'static str) {
     match reason {
         None => (b.exact, ""),
         Some(BankReason::Short) => (b.short, b.short_more),
@@ -227,10 +221,7 @@ pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>) -> PageRe
 
 /// A payout file, for browsers, which have a cookie instead of a token.
 pub async fn file(visitor: &Visitor, Path(id): Path<String>) -> PageResult {
-    let file = visitor
-        .person()?
-        .open(calls::bank_file(&id).request())
-        .await;
+    let file = visitor.person()?.open(calls::bank_file(&id).request()).await;
     match file {
         Err(refusal) if refusal.is(Code::PAYMENT_SUSPENDED) => {
             let outcome = Outcome {
@@ -263,14 +254,10 @@ pub async fn act(visitor: &Visitor, form: Form, request: Request) -> PageResult 
         return Ok(redirect(&format!("{PATH}?done={}", input.get("action"))));
     };
     match refusal.code() {
-        Some(Code::FIELD_INVALID)
-            if input.is("action", "reverse") || input.is("action", "refund") =>
-        {
+        Some(Code::FIELD_INVALID) if input.is("action", "reverse") || input.is("action", "refund") => {
             input.refuse("order", b.order_unclear)
         }
-        Some(Code::PRICE_CHANGED) if input.is("action", "refund") => {
-            outcome.error = b.refund_refused
-        }
+        Some(Code::PRICE_CHANGED) if input.is("action", "refund") => outcome.error = b.refund_refused,
         Some(Code::ORDER_UNKNOWN | Code::FIELD_INVALID) => input.refuse("order", b.order_unknown),
         Some(Code::ORDER_OVER) => input.refuse("order", b.order_over),
         Some(Code::ORDER_IN_PAYMENT) => input.refuse("order", b.order_paid),
@@ -286,10 +273,7 @@ pub async fn act(visitor: &Visitor, form: Form, request: Request) -> PageResult 
 
 async fn resolve(caller: &Caller, input: &FormState, action: BankAction) -> Result<(), Refusal> {
     let typed = input.text("order").trim_start_matches('#').to_uppercase();
-    let has_order = matches!(
-        action,
-        BankAction::Book | BankAction::Reverse | BankAction::Refund
-    );
+    let has_order = matches!(action, BankAction::Book | BankAction::Reverse | BankAction::Refund);
     let mut order = (has_order && !typed.is_empty()).then(|| typed.clone());
     // Order numbers are not unique, so the API does not take them.
     if order.is_some() && typed.len() == 6 {
@@ -309,9 +293,7 @@ async fn resolve(caller: &Caller, input: &FormState, action: BankAction) -> Resu
         accept_shortfall: input.is("accept_shortfall", "1"),
         unrelated: input.is("unrelated", "1"),
     };
-    caller
-        .send(calls::bank_entry_resolve(input.get("id"), &request))
-        .await
+    caller.send(calls::bank_entry_resolve(input.get("id"), &request)).await
 }
 
 /// Shows the columns or the preview of a file, or imports it.
@@ -325,10 +307,7 @@ async fn import(visitor: &Visitor, mut input: FormState, file: Bytes) -> PageRes
         };
         caller.send(calls::bank_import(file.clone()).query(&query))
     };
-    let (mut answer, mut shows_columns) = (
-        send(&stated, is_preview).await,
-        input.is("action", "columns"),
-    );
+    let (mut answer, mut shows_columns) = (send(&stated, is_preview).await, input.is("action", "columns"));
     let refused = answer.as_ref().err().and_then(Refusal::bank_table);
     if let Some(table) = refused.filter(|_| stated.columns.is_none()) {
         (answer, shows_columns) = (send(&table.query, true).await, true);
@@ -342,10 +321,7 @@ async fn import(visitor: &Visitor, mut input: FormState, file: Bytes) -> PageRes
         shows_columns = true;
     }
     if stated.columns.is_some() {
-        input.set(
-            "mapping",
-            serde_json::to_string(&stated).expect("queries are JSON"),
-        );
+        input.set("mapping", serde_json::to_string(&stated).expect("queries are JSON"));
     }
     let mut outcome = Outcome::default();
     match answer {

@@ -1,8 +1,6 @@
 //! The step of `/organizer/bank` at which a clerk confirms the columns of a bank's table.
 
-use api_types::bank::{
-    BankFlow, BankImport, BankImportQuery, BankLine, BankReason, BankTable, BankValue,
-};
+use api_types::bank::{BankFlow, BankImport, BankImportQuery, BankLine, BankReason, BankTable, BankValue};
 use askama::Template;
 use catalogue::text;
 use locale::Message;
@@ -86,10 +84,7 @@ fn short_iban(text: &str) -> String {
 }
 
 fn result_of(language: Language, line: &BankLine) -> String {
-    let (c, b) = (
-        BankColumnsTexts::of(language),
-        BankStatementTexts::of(language),
-    );
+    let (c, b) = (BankColumnsTexts::of(language), BankStatementTexts::of(language));
     let order = line.order_id.as_deref().and_then(text::parse_order);
     match (line.result.as_str(), order.map(order_name)) {
         ("ignored", _) => c.ignored.to_owned(),
@@ -105,8 +100,7 @@ fn result_of(language: Language, line: &BankLine) -> String {
 pub fn sides(language: Language, import: &BankImport) -> Vec<Side> {
     let c = BankColumnsTexts::of(language);
     let side = |flow: &BankFlow, class, title, sign: char| {
-        let signed =
-            |amount, currency: &str| format!("{sign}{}", price(language, amount, currency));
+        let signed = |amount, currency: &str| format!("{sign}{}", price(language, amount, currency));
         let row = |line: &BankLine| Row {
             date: numeric_date(language, &line.date),
             name: line.name.clone().unwrap_or_default(),
@@ -148,9 +142,7 @@ impl ColumnsPage {
 
     fn meaning(&self, at: usize) -> &str {
         let column = self.table.columns.get(at);
-        column
-            .and_then(|it| it.meaning.as_deref())
-            .unwrap_or_default()
+        column.and_then(|it| it.meaning.as_deref()).unwrap_or_default()
     }
 
     fn position(&self, meaning: &str) -> Option<usize> {
@@ -167,9 +159,7 @@ impl ColumnsPage {
 
     fn headings(&self) -> Vec<(&str, &'static str)> {
         let columns = self.table.columns.iter().enumerate();
-        columns
-            .map(|(at, it)| (it.heading.as_str(), self.class(at)))
-            .collect()
+        columns.map(|(at, it)| (it.heading.as_str(), self.class(at))).collect()
     }
 
     fn has_headings(&self) -> bool {
@@ -207,11 +197,7 @@ impl ColumnsPage {
                 options: meanings.map(option).into(),
             }
         };
-        self.headings()
-            .into_iter()
-            .enumerate()
-            .map(choice)
-            .collect()
+        self.headings().into_iter().enumerate().map(choice).collect()
     }
 
     fn samples(&self) -> Vec<Vec<Cell>> {
@@ -243,22 +229,16 @@ impl ColumnsPage {
     /// The choices below the table.
     fn forms(&self) -> Vec<Choice> {
         let (c, query) = (self.c, &self.table.query);
-        let simple =
-            |name: &str, label: &str, chosen: &Option<String>, options: &[(&str, &str)]| {
-                let chosen = chosen.as_deref().unwrap_or(options[0].0);
-                let option = |(value, label): &(&str, &str)| {
-                    (
-                        format!("{name}:{value}"),
-                        (*label).to_owned(),
-                        *value == chosen,
-                    )
-                };
-                Choice {
-                    name: format!("choice-{name}"),
-                    label: label.to_owned(),
-                    options: options.iter().map(option).collect(),
-                }
-            };
+        let simple = |name: &str, label: &str, chosen: &Option<String>, options: &[(&str, &str)]| {
+            let chosen = chosen.as_deref().unwrap_or(options[0].0);
+            let option =
+                |(value, label): &(&str, &str)| (format!("{name}:{value}"), (*label).to_owned(), *value == chosen);
+            Choice {
+                name: format!("choice-{name}"),
+                label: label.to_owned(),
+                options: options.iter().map(option).collect(),
+            }
+        };
         let dates = [
             ("day_first", c.day_first),
             ("month_first", c.month_first),
@@ -274,28 +254,18 @@ impl ColumnsPage {
             all.push(simple("signs", c.direction, &query.signs, &signs));
         }
         let values = self.table.values.iter();
-        let (directions, statuses): (Vec<_>, Vec<_>) =
-            values.partition(|it| it.column == "direction");
+        let (directions, statuses): (Vec<_>, Vec<_>) = values.partition(|it| it.column == "direction");
         let (inward, out) = (("money_in", c.is_in), ("money_out", c.is_out));
         let mut add = |label: &str, values: &[&BankValue], options: &[&[Meaning]]| {
             let options = options.iter().map(|it| self.option(values, it)).collect();
             let (name, label) = (format!("choice-value-{}", all.len()), label.to_owned());
-            all.push(Choice {
-                name,
-                label,
-                options,
-            });
+            all.push(Choice { name, label, options });
         };
         match directions.len() {
             2 => add(
                 c.direction,
                 &directions,
-                &[
-                    &[inward, out],
-                    &[out, inward],
-                    &[inward, inward],
-                    &[out, out],
-                ],
+                &[&[inward, out], &[out, inward], &[inward, inward], &[out, out]],
             ),
             _ => directions
                 .iter()
@@ -341,9 +311,7 @@ pub fn stated(input: &FormState) -> Result<BankImportQuery, Failure> {
     };
     Ok(BankImportQuery {
         dry_run: None,
-        columns: choices()
-            .next()
-            .map(|_| list("columns").unwrap_or_default()),
+        columns: choices().next().map(|_| list("columns").unwrap_or_default()),
         dates: list("dates"),
         decimals: list("decimals"),
         signs: list("signs"),
@@ -355,12 +323,7 @@ pub fn stated(input: &FormState) -> Result<BankImportQuery, Failure> {
 }
 
 /// `import` is the preview of a file that can be read. Otherwise the field `file` has the error.
-pub fn show(
-    visitor: &Visitor,
-    input: FormState,
-    table: BankTable,
-    import: Option<&BankImport>,
-) -> PageResult {
+pub fn show(visitor: &Visitor, input: FormState, table: BankTable, import: Option<&BankImport>) -> PageResult {
     let (language, c) = (visitor.language, BankColumnsTexts::of(visitor.language));
     let status = form_status(input.faults() > 0);
     let page = ColumnsPage {

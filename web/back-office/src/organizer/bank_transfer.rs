@@ -7,10 +7,7 @@ use api_types::versions::VersionQuery;
 use askama::Template;
 use locale::format::{fill, number};
 use serde::Deserialize;
-use web::shop::{
-    Failure, Form, Frame, Id, PageResult, Params, Refusal, Visitor, invalid_form, private_html,
-    redirect,
-};
+use web::shop::{Failure, Form, Frame, Id, PageResult, Params, Refusal, Visitor, invalid_form, private_html, redirect};
 
 use super::event::require_own;
 use super::form_state::FormState;
@@ -51,10 +48,7 @@ impl TermsPage {
         require_own(caller, id).await?;
         let view = caller.send(calls::bank_transfer_terms(id)).await?;
         let account = of_event(caller, id).await?.face.bank_account;
-        let (b, terms) = (
-            TransferTermTexts::of(language),
-            view.terms.unwrap_or(PROPOSED),
-        );
+        let (b, terms) = (TransferTermTexts::of(language), view.terms.unwrap_or(PROPOSED));
         let mut input = FormState::default();
         input.set("days_to_pay", terms.days_to_pay.to_string());
         input.set("ends_days_before", terms.ends_days_before.to_string());

@@ -49,11 +49,7 @@ pub fn plan_fault(language: Language, fault: &Fault) -> Localized {
 /// The refusal of an upload that lists no faults.
 pub fn upload_refusal(language: Language, refusal: &Refusal) -> Localized {
     if refusal.is(Code::BODY_TOO_LARGE) {
-        Localized::new(
-            language,
-            "The file is too large",
-            Some("Die Datei ist zu groß"),
-        )
+        Localized::new(language, "The file is too large", Some("Die Datei ist zu groß"))
     } else {
         Localized::new(language, refusal.text("detail").unwrap_or_default(), None)
     }

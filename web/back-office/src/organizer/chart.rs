@@ -129,10 +129,7 @@ impl Point {
 /// A name that fits into a label.
 pub fn shortened(name: &str, chars_max: usize) -> String {
     if name.chars().count() > chars_max {
-        format!(
-            "{}…",
-            String::from_iter(name.chars().take(chars_max - 1)).trim_end()
-        )
+        format!("{}…", String::from_iter(name.chars().take(chars_max - 1)).trim_end())
     } else {
         name.to_owned()
     }

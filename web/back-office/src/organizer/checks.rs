@@ -34,18 +34,13 @@ pub fn warnings(shop: &Shop, language: Language, event: &EventView, draft: &Draf
     if sale_starts == now && further_dates::of(&draft.event).is_some_and(|it| it.as_tour) {
         found.push(NewEventTexts::of(language).tour_opens_at_once.to_owned());
     }
-    let last_day = event
-        .days
-        .last()
-        .and_then(|it| text::parse_time(&it.ends_at));
+    let last_day = event.days.last().and_then(|it| text::parse_time(&it.ends_at));
     let event_ends = last_day.or(time(&about.ends_at));
     for area in &event.areas {
         // A tier with a quantity can still sell out, and so make way for the next one.
         let followed = area.tiers.iter().rev().skip(1);
         let mut endless = followed.filter(|it| it.quantity.is_none());
-        if let Some(tier) =
-            endless.rfind(|it| event_ends.is_some_and(|end| time(&it.until) >= Some(end)))
-        {
+        if let Some(tier) = endless.rfind(|it| event_ends.is_some_and(|end| time(&it.until) >= Some(end))) {
             let amount = price(language, tier.price, &event.currency);
             found.push(fill(a.tier_ends_late, &[&area.name, &amount]));
         }
@@ -62,15 +57,10 @@ pub fn warnings(shop: &Shop, language: Language, event: &EventView, draft: &Draf
         None => found.push(o.no_date.to_owned()),
         Some(starts) => {
             let doors = time(&about.doors_at);
-            let first_day = event
-                .days
-                .first()
-                .and_then(|it| text::parse_time(&it.starts_at));
+            let first_day = event.days.first().and_then(|it| text::parse_time(&it.starts_at));
             let checks = [
                 (
-                    first_day.is_some_and(|it| {
-                        it.0.abs_diff(entered_start.unwrap_or(starts).0) >= 24 * HOUR_MS
-                    }),
+                    first_day.is_some_and(|it| it.0.abs_diff(entered_start.unwrap_or(starts).0) >= 24 * HOUR_MS),
                     a.first_day_differs,
                 ),
                 (opens_at >= Some(starts), o.opens_late),
@@ -114,12 +104,10 @@ fn prices(language: Language, event: &EventView) -> Vec<String> {
         } else if (1..unit).contains(&full) {
             found.push(fill(o.price_tiny, &[name, &shown(full)]));
         }
-        found.extend(higher_than_full(event, section).map(|(kind, reduced)| {
-            fill(
-                o.reduced_higher,
-                &[name, kind, &shown(reduced), &shown(full)],
-            )
-        }));
+        found.extend(
+            higher_than_full(event, section)
+                .map(|(kind, reduced)| fill(o.reduced_higher, &[name, kind, &shown(reduced), &shown(full)])),
+        );
     }
     // Sections of one category have the same prices.
     found.dedup();
@@ -130,9 +118,7 @@ fn prices(language: Language, event: &EventView) -> Vec<String> {
 fn is_free_for_all(event: &EventView, at: usize) -> bool {
     let kind = &event.ticket_types[at + 1];
     let is_free = |section: &SectionView| {
-        section.price > 0
-            && section.type_prices.get(at) == Some(&0)
-            && !section.excluded_types.contains(&kind.name)
+        section.price > 0 && section.type_prices.get(at) == Some(&0) && !section.excluded_types.contains(&kind.name)
     };
     !kind.companion && !kind.needs_adult && event.sections.iter().any(is_free)
 }
@@ -149,10 +135,7 @@ fn ticket_types(o: &OrganizerTexts, a: &AreaSetupTexts, event: &EventView) -> Ve
     let types = event.ticket_types.iter().skip(1).enumerate();
     let warnings = types.filter_map(|(at, kind)| {
         let name = kind.name.to_lowercase();
-        let warning = if sections
-            .iter()
-            .all(|it| it.excluded_types.contains(&kind.name))
-        {
+        let warning = if sections.iter().all(|it| it.excluded_types.contains(&kind.name)) {
             Some(a.type_unsold)
         } else if kind.companion {
             (!has_wheelchair_spaces).then_some(o.companion_impossible)
@@ -167,10 +150,7 @@ fn ticket_types(o: &OrganizerTexts, a: &AreaSetupTexts, event: &EventView) -> Ve
     warnings.collect()
 }
 
-fn higher_than_full<'a>(
-    event: &'a EventView,
-    section: &'a SectionView,
-) -> impl Iterator<Item = (&'a str, u64)> {
+fn higher_than_full<'a>(event: &'a EventView, section: &'a SectionView) -> impl Iterator<Item = (&'a str, u64)> {
     let types = event.ticket_types.iter().skip(1);
     let reduced = types.zip(&section.type_prices);
     reduced

@@ -9,8 +9,8 @@ use locale::format::{LocalTime, fill, number, price};
 use serde::{Deserialize, Serialize};
 use web::shop::render::private_file;
 use web::shop::{
-    Failure, Form, Frame, Language, PageResult, Params, Refusal, Visitor, form_status,
-    private_html, private_html_with, redirect,
+    Failure, Form, Frame, Language, PageResult, Params, Refusal, Visitor, form_status, private_html, private_html_with,
+    redirect,
 };
 
 use super::closing_page::{closing_verdict, method_name, summary, title, verdict};
@@ -93,14 +93,10 @@ impl ClosingsPage {
     fn compare(&mut self, language: Language, count: &Count) {
         let expected = |method: &str| -> i128 {
             let sums = self.open.iter().filter(|sum| sum.method == method);
-            sums.map(|sum| i128::from(sum.taken) - i128::from(sum.returned))
-                .sum()
+            sums.map(|sum| i128::from(sum.taken) - i128::from(sum.returned)).sum()
         };
         let cash = i128::from(count.counted) - i128::from(count.opening);
-        let counted = [
-            ("cash", Some(cash)),
-            ("card", count.terminal.map(i128::from)),
-        ];
+        let counted = [("cash", Some(cash)), ("card", count.terminal.map(i128::from))];
         let differences = counted
             .into_iter()
             .filter_map(|(method, it)| Some((method, it? - expected(method))));
@@ -257,12 +253,7 @@ pub async fn close(visitor: &Visitor, form: Form) -> PageResult {
 
 impl Count {
     /// `sum` is that of notes and coins. `None` if the form has errors.
-    fn read(
-        c: &ClosingTexts,
-        input: &mut FormState,
-        currency: &str,
-        sum: Option<u64>,
-    ) -> Option<Self> {
+    fn read(c: &ClosingTexts, input: &mut FormState, currency: &str, sum: Option<u64>) -> Option<Self> {
         let mut amount = |field: &str, is_needed: bool| {
             let value = input.text(field);
             let read = amounts::read(value, currency);
@@ -271,9 +262,8 @@ impl Count {
             }
             read
         };
-        let [opening, counted, terminal] =
-            [("opening", true), ("counted", true), ("terminal", false)]
-                .map(|(field, is_needed)| amount(field, is_needed));
+        let [opening, counted, terminal] = [("opening", true), ("counted", true), ("terminal", false)]
+            .map(|(field, is_needed)| amount(field, is_needed));
         let (opening, counted) = opening.zip(counted).filter(|_| input.faults() == 0)?;
         Some(Self {
             opening,
@@ -285,11 +275,7 @@ impl Count {
 }
 
 /// The message for a refusal that is not about a field.
-fn explain(
-    visitor: &Visitor,
-    input: &mut FormState,
-    refusal: Refusal,
-) -> Result<&'static str, Failure> {
+fn explain(visitor: &Visitor, input: &mut FormState, refusal: Refusal) -> Result<&'static str, Failure> {
     let c = ClosingTexts::of(visitor.language);
     let (field, why) = match (refusal.code(), refusal.text("field")) {
         (Some(Code::TAKINGS_CHANGED), _) => return Ok(c.changed),

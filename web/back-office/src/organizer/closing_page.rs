@@ -75,10 +75,7 @@ pub fn summary(language: Language, closing: &ClosingView, zone: &str) -> String 
     let zone = closing.time_zone.as_deref().unwrap_or(zone);
     let at = text::parse_time(&closing.at).map(|at| LocalTime::new(at, zone));
     let at = at.map_or(String::new(), |at| at.date_and_clock(language));
-    let clerk = closing
-        .clerk
-        .as_deref()
-        .unwrap_or(ClosingTexts::of(language).program);
+    let clerk = closing.clerk.as_deref().unwrap_or(ClosingTexts::of(language).program);
     format!("{at}, {clerk}, {}", closing.till)
 }
 
@@ -90,11 +87,7 @@ pub fn closing_verdict(language: Language, closing: &ClosingView) -> String {
 }
 
 /// The shortage or surplus of each counted payment method. Differences of two methods do not offset each other.
-pub fn verdict<'a>(
-    language: Language,
-    currency: &str,
-    differences: impl Iterator<Item = (&'a str, i128)>,
-) -> String {
+pub fn verdict<'a>(language: Language, currency: &str, differences: impl Iterator<Item = (&'a str, i128)>) -> String {
     let c = ClosingTexts::of(language);
     let differences: Vec<_> = differences.filter(|(_, it)| *it != 0).collect();
     let words = |difference: i128| {
@@ -107,8 +100,7 @@ pub fn verdict<'a>(
         [("cash", difference)] => words(difference),
         _ => {
             let named = differences.iter();
-            let named =
-                named.map(|(method, it)| format!("{}: {}", method_name(c, method), words(*it)));
+            let named = named.map(|(method, it)| format!("{}: {}", method_name(c, method), words(*it)));
             named.collect::<Vec<_>>().join(". ")
         }
     }
@@ -130,11 +122,7 @@ impl Line {
     }
 }
 
-pub async fn show(
-    visitor: &Visitor,
-    Path(number): Path<u32>,
-    Params(query): Params<PageQuery>,
-) -> PageResult {
+pub async fn show(visitor: &Visitor, Path(number): Path<u32>, Params(query): Params<PageQuery>) -> PageResult {
     let (caller, language) = (visitor.person()?, visitor.language);
     let call = calls::closings_list().query(&ClosingsQuery {
         before: Some(number.saturating_add(1)),

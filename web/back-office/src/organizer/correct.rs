@@ -15,10 +15,7 @@ use locale::format::{fill, number, ticket_price};
 use serde::Serialize;
 use web::shop::categories::letter;
 use web::shop::format::event_time;
-use web::shop::{
-    Failure, Form, Frame, Id, Language, PageResult, Shop, Visitor, invalid_form, private_html,
-    redirect,
-};
+use web::shop::{Failure, Form, Frame, Id, Language, PageResult, Shop, Visitor, invalid_form, private_html, redirect};
 
 use super::all_dates::{Change, DateChoice, is_all};
 use super::confirmation::has_changed;
@@ -86,20 +83,14 @@ impl CurrentEvent {
         require_own(caller, id).await?;
         let event = caller.send(calls::event_show(id)).await?;
         let map: SeatMap = caller.send(calls::seats(id).answered_with()).await?;
-        let blocked = map
-            .sections
-            .iter()
-            .flat_map(|section| section.blocked_seats());
+        let blocked = map.sections.iter().flat_map(|section| section.blocked_seats());
         let blocked: BTreeSet<String> = blocked.collect();
         let hall = visitor.shop.hall(&event);
         let opens_later = text::parse_time(&event.opens_at) > Some(visitor.shop.now());
-        let held_back = hall
-            .as_ref()
-            .map(|loaded| held_back::of_ids(&loaded.hall, &blocked));
+        let held_back = hall.as_ref().map(|loaded| held_back::of_ids(&loaded.hall, &blocked));
         Ok(Self {
             dates: DateChoice::of(visitor, &event).await?,
-            can_move_opening: event.sale() == SaleState::Scheduled
-                || event.sale() == SaleState::Paused && opens_later,
+            can_move_opening: event.sale() == SaleState::Scheduled || event.sale() == SaleState::Paused && opens_later,
             event,
 
             held_back: held_back.unwrap_or_default(),
@@ -186,9 +177,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     if page.input.faults() > 0 {
         return Ok(invalid_form(&page));
     }
-    let asks_for_tax =
-        tax_question::is_open_for_change(visitor.person()?, &current.event, &difference.request)
-            .await?;
+    let asks_for_tax = tax_question::is_open_for_change(visitor.person()?, &current.event, &difference.request).await?;
     let is_confirmed = match form.get("action") {
         "apply" => !asks_for_tax,
         action => action == "apply_without_tax",
@@ -251,12 +240,7 @@ impl Difference {
             u16::try_from(after).ok()
         };
         let per_buyer = limit("limit", o.limit, event.max_per_buyer, PER_PERSON_MAX);
-        let per_order = limit(
-            "order_limit",
-            o.order_limit,
-            event.max_per_order,
-            PER_ORDER_MAX,
-        );
+        let per_order = limit("order_limit", o.order_limit, event.max_per_order, PER_ORDER_MAX);
         let per_person = per_buyer.unwrap_or(event.max_per_buyer);
         super::limits::check_reachable(o, input, per_order.map(u64::from), per_person.into());
         difference.request.max_per_buyer = per_buyer;
@@ -271,8 +255,7 @@ impl Difference {
                     let after = held_back::ids(&loaded.hall, &seats);
                     let after: BTreeSet<String> = after.into_iter().collect();
                     let counts = [current.blocked.len(), after.len()];
-                    let counts =
-                        counts.map(|seats| fill(c.seats, &[&number(language, seats as u64)]));
+                    let counts = counts.map(|seats| fill(c.seats, &[&number(language, seats as u64)]));
                     difference.note(c, c.held_back, &counts);
                     difference.blocked = after.difference(&current.blocked).cloned().collect();
                     difference.released = current.blocked.difference(&after).cloned().collect();
@@ -409,15 +392,8 @@ impl CorrectPage {
             let first = sections.first().copied().unwrap_or_default();
             let price = |(kind, price): (usize, u64)| {
                 let price = ticket_price(language, price, &event.currency);
-                let label = event
-                    .ticket_types
-                    .get(kind)
-                    .map_or(c.price, |it| it.name.as_str());
-                (
-                    format!("price-{line}-{kind}"),
-                    label.to_owned(),
-                    fill(c.now, &[&price]),
-                )
+                let label = event.ticket_types.get(kind).map_or(c.price, |it| it.name.as_str());
+                (format!("price-{line}-{kind}"), label.to_owned(), fill(c.now, &[&price]))
             };
             Line {
                 letter: letter(zone),

@@ -28,11 +28,7 @@ impl Draft {
         view.await.map(Self::of)
     }
 
-    pub async fn create(
-        caller: &Caller,
-        key: &str,
-        event: &Map<String, Value>,
-    ) -> Result<Self, Refusal> {
+    pub async fn create(caller: &Caller, key: &str, event: &Map<String, Value>) -> Result<Self, Refusal> {
         let call = calls::draft_create(&NewDraft {
             event: Some(event.clone().into()),
             copy_of: None,
@@ -50,11 +46,7 @@ impl Draft {
     }
 
     /// Changes fields of the event, whatever else is changed in the draft meanwhile.
-    pub async fn change(
-        mut self,
-        caller: &Caller,
-        edit: impl Fn(&mut Map<String, Value>),
-    ) -> Result<Self, Refusal> {
+    pub async fn change(mut self, caller: &Caller, edit: impl Fn(&mut Map<String, Value>)) -> Result<Self, Refusal> {
         let mut attempt = 1;
         loop {
             edit(&mut self.event);

@@ -55,14 +55,8 @@ impl EndingPage {
             o: OrganizerTexts::of(language),
             a: ArchiveTexts::of(language),
             title,
-            state: events::state(
-                language,
-                event.sale(),
-                &event.opens_at,
-                event.sells_in_phases(),
-            ),
-            can_close: may_sell
-                && !matches!(event.sale(), SaleState::Closed | SaleState::Cancelled),
+            state: events::state(language, event.sale(), &event.opens_at, event.sells_in_phases()),
+            can_close: may_sell && !matches!(event.sale(), SaleState::Closed | SaleState::Cancelled),
             can_archive: may_sell && is_finished && is_live,
             can_cancel: may_sell && event.sale() != SaleState::Cancelled,
             obstacle: None,

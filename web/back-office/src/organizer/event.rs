@@ -10,8 +10,7 @@ use ledger::Timestamp;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 use web::shop::{
-    Caller, Done, Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form,
-    private_html, redirect,
+    Caller, Done, Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect,
 };
 
 use super::all_dates::{Change, DateChoice, is_all, is_changeable};
@@ -100,8 +99,7 @@ async fn change(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
                 input.refuse("doors", o.door_closes_early);
             }
             Err(refusal)
-                if refusal.is(Code::TRANSITION_ILLEGAL)
-                    && refusal.text("field") == Some("about.starts_at") =>
+                if refusal.is(Code::TRANSITION_ILLEGAL) && refusal.text("field") == Some("about.starts_at") =>
             {
                 input.refuse("starts", ProductionTexts::of(visitor.language).has_begun);
             }
@@ -139,12 +137,7 @@ fn shown_form(event: &EventView) -> FormState {
 }
 
 /// The fields of `about` that the visitor has edited. The others are left out, so that other dates keep theirs.
-fn edited(
-    o: &OrganizerTexts,
-    input: &mut FormState,
-    event: &EventView,
-    now: Timestamp,
-) -> Map<String, Value> {
+fn edited(o: &OrganizerTexts, input: &mut FormState, event: &EventView, now: Timestamp) -> Map<String, Value> {
     let known = json!(event.about);
     let unedited = facts::read_changes(o, &mut shown_form(event), &known, now).about;
     let given = facts::read_changes(o, input, &known, now).about.into_iter();
@@ -191,11 +184,7 @@ impl EventPage {
         let o = OrganizerTexts::of(visitor.language);
         let originals = Originals::of_event(visitor.language, &json!(event));
         Ok(Self {
-            outdated: OutdatedNotice::new(
-                visitor.language,
-                &originals,
-                &format!("/organizer/events/{id}"),
-            ),
+            outdated: OutdatedNotice::new(visitor.language, &originals, &format!("/organizer/events/{id}")),
             dates: DateChoice::of(visitor, &event).await?,
             frame: visitor.frame(o.what),
             o,

@@ -30,14 +30,10 @@ impl Sold {
             (o.sold, Some(counts.sold)),
             (o.held, Some(counts.held)),
             (o.free, Some(counts.available)),
-            (
-                o.not_for_sale,
-                Some(counts.blocked).filter(|count| *count > 0),
-            ),
+            (o.not_for_sale, Some(counts.blocked).filter(|count| *count > 0)),
         ];
         let words = words.into_iter();
-        let words =
-            words.filter_map(|(words, count)| Some(fill(words, &[&number(language, count?)])));
+        let words = words.filter_map(|(words, count)| Some(fill(words, &[&number(language, count?)])));
         Self {
             words: words.collect(),
             sold: counts.sold,
@@ -115,9 +111,7 @@ pub fn when(language: Language, starts_at: Option<&str>, zone: Option<&str>) -> 
 pub fn state(language: Language, sale: SaleState, opens_at: &str, sells_in_phases: bool) -> String {
     let o = OrganizerTexts::of(language);
     match sale {
-        SaleState::Scheduled | SaleState::Open if sells_in_phases => {
-            TimelineTexts::of(language).in_phases.to_owned()
-        }
+        SaleState::Scheduled | SaleState::Open if sells_in_phases => TimelineTexts::of(language).in_phases.to_owned(),
         SaleState::Scheduled => {
             let opens_at = text::parse_time(opens_at).unwrap_or(Timestamp(0));
             let time = Time::new(language, opens_at, Show::Short).to_string();

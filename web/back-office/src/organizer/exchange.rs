@@ -10,9 +10,7 @@ use ledger::Timestamp;
 use locale::format::fill;
 use serde::Deserialize;
 use web::shop::format::event_time;
-use web::shop::{
-    Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect,
-};
+use web::shop::{Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect};
 
 use super::form_state::FormState;
 use super::order_tickets::{self, TicketLine};
@@ -66,10 +64,7 @@ impl ExchangePage {
         input.set("event", order.event_id.clone());
         for (ticket, seat) in all.into_iter().zip(order.seat_of_each_ticket()) {
             if query.tickets.split(',').any(|id| id == ticket.id) {
-                input.set(
-                    &type_field(tickets.len()),
-                    seat.ticket_type().unwrap_or_default(),
-                );
+                input.set(&type_field(tickets.len()), seat.ticket_type().unwrap_or_default());
                 tickets.push(ticket);
             }
         }
@@ -93,11 +88,7 @@ impl ExchangePage {
 
     fn path(&self, page: &str) -> String {
         let ids: Vec<&str> = self.tickets.iter().map(|ticket| &*ticket.id).collect();
-        format!(
-            "/organizer/orders/{}/{page}?tickets={}",
-            self.id,
-            ids.join(",")
-        )
+        format!("/organizer/orders/{}/{page}?tickets={}", self.id, ids.join(","))
     }
 
     fn menus(&self) -> Vec<Menu> {
@@ -111,9 +102,7 @@ impl ExchangePage {
             let types = self.event.ticket_types.iter();
             let offered = types.filter(|it| !it.retired || self.input.is(&name, &it.name));
             Menu {
-                options: offered
-                    .map(|it| (it.name.clone(), it.name.clone()))
-                    .collect(),
+                options: offered.map(|it| (it.name.clone(), it.name.clone())).collect(),
                 label: fill(self.x.type_of, &[&ticket.place]),
                 name,
             }
@@ -151,36 +140,22 @@ fn type_field(ticket: usize) -> String {
 async fn dates(visitor: &Visitor, event: &EventView) -> Result<Vec<(String, String)>, Failure> {
     let query = ListQuery {
         production: Some(event.production_id.clone()),
-        from: Some(text::time(Timestamp(
-            visitor.shop.now().0.saturating_sub(LATE_MS),
-        ))),
+        from: Some(text::time(Timestamp(visitor.shop.now().0.saturating_sub(LATE_MS)))),
         order: Some("start".to_owned()),
         limit: Some(DATES_MAX),
         ..ListQuery::default()
     };
-    let mut others = visitor
-        .person()?
-        .send(calls::own_events().query(&query))
-        .await?
-        .events;
-    others.retain(|it| {
-        it.event_id != event.event_id && it.currency == event.currency && it.sale != "cancelled"
-    });
+    let mut others = visitor.person()?.send(calls::own_events().query(&query)).await?.events;
+    others.retain(|it| it.event_id != event.event_id && it.currency == event.currency && it.sale != "cancelled");
     let x = ExchangeTexts::of(visitor.language);
     let when = |start: &Option<String>, zone: &Option<String>| match start {
         Some(start) => event_time(visitor.language, Some(start), zone.as_deref()),
         None => event.name.clone(),
     };
-    let own = fill(
-        x.same_date,
-        &[&when(&event.about.starts_at, &event.about.time_zone)],
-    );
+    let own = fill(x.same_date, &[&when(&event.about.starts_at, &event.about.time_zone)]);
     let unlisted = crate::texts::OrganizerTexts::of(visitor.language).unlisted;
     let others = others.into_iter().map(|it| {
-        let (date, count) = (
-            when(&it.starts_at, &it.time_zone),
-            it.counts.available.to_string(),
-        );
+        let (date, count) = (when(&it.starts_at, &it.time_zone), it.counts.available.to_string());
         let date = if it.unlisted {
             format!("{date} ({unlisted})")
         } else {
@@ -188,9 +163,7 @@ async fn dates(visitor: &Visitor, event: &EventView) -> Result<Vec<(String, Stri
         };
         (it.event_id, fill(x.other_date, &[&date, &count]))
     });
-    Ok(std::iter::once((event.event_id.clone(), own))
-        .chain(others)
-        .collect())
+    Ok(std::iter::once((event.event_id.clone(), own)).chain(others).collect())
 }
 
 fn order_changed(id: &str) -> Response {
@@ -202,12 +175,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery
     Ok(page.map_or_else(|| order_changed(&id), |page| private_html(&page)))
 }
 
-pub async fn act(
-    visitor: &Visitor,
-    form: Form,
-    Id(id): Id,
-    Params(query): Params<PageQuery>,
-) -> PageResult {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
     let Some(mut page) = ExchangePage::read(visitor, &id, &query).await? else {
         return Ok(order_changed(&id));
     };
@@ -223,7 +191,5 @@ pub async fn act(
         return Ok(invalid_form(&page));
     }
     let path = page.path("move");
-    Ok(redirect(&format!(
-        "{path}&event={event}&types={types}&propose=true"
-    )))
+    Ok(redirect(&format!("{path}&event={event}&types={types}&propose=true")))
 }

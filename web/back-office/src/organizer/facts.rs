@@ -58,12 +58,7 @@ pub fn show(input: &mut FormState, name: &str, venue: &str, about: &Map<String, 
 }
 
 /// Reads the form of a draft whose `about` is `known`. Times that were not edited follow the start. Errors are noted at their fields.
-pub fn read_draft(
-    o: &OrganizerTexts,
-    input: &mut FormState,
-    known: &Value,
-    now: Timestamp,
-) -> Facts {
+pub fn read_draft(o: &OrganizerTexts, input: &mut FormState, known: &Value, now: Timestamp) -> Facts {
     let shown = input.clone();
     let moved = moved_times(input, known).unwrap_or_default();
     for (field, at) in &moved {
@@ -113,12 +108,7 @@ fn moved_times(input: &FormState, known: &Value) -> Option<Vec<(&'static str, Da
 }
 
 /// The start has to be in the future only if it is new.
-fn read_fields(
-    o: &OrganizerTexts,
-    input: &mut FormState,
-    now: Timestamp,
-    is_new_start: bool,
-) -> Facts {
+fn read_fields(o: &OrganizerTexts, input: &mut FormState, now: Timestamp, is_new_start: bool) -> Facts {
     let names = ["name", "venue"].map(|field| text_of(o, input, field, LINE_CHARS_MAX));
     let [name, venue] = names;
     let mut about: Vec<(&str, Option<Value>)> = Vec::new();
@@ -180,12 +170,7 @@ fn read_fields(
 
 /// Reads the form of a published event whose `about` is `known`. Times that were not edited are left out, so that the API moves them
 /// with the beginning, and so that they keep the seconds that the fields do not show.
-pub fn read_changes(
-    o: &OrganizerTexts,
-    input: &mut FormState,
-    known: &Value,
-    now: Timestamp,
-) -> Facts {
+pub fn read_changes(o: &OrganizerTexts, input: &mut FormState, known: &Value, now: Timestamp) -> Facts {
     let zone = known["time_zone"].as_str().unwrap_or_default();
     let is_as_shown = |field: &str, at: &Value| input.is(field, &to_field(at.as_str(), zone));
     // Another time zone alone changes all times.
@@ -199,9 +184,7 @@ pub fn read_changes(
     let rule_times = unedited(&holder_rules::TIMES, &known["after_sale"]);
     // They are not compared with the new beginning either.
     let others = times.iter().filter(|(field, _)| *field != "starts");
-    let others: Vec<(&str, String)> = others
-        .map(|(field, _)| (*field, input.get(field).to_owned()))
-        .collect();
+    let others: Vec<(&str, String)> = others.map(|(field, _)| (*field, input.get(field).to_owned())).collect();
     for (field, _) in &others {
         input.set(field, "");
     }
@@ -212,10 +195,7 @@ pub fn read_changes(
     }
     let is_edited = |name: &str| times.iter().all(|(_, same)| *same != name);
     facts.about.retain(|(name, _)| is_edited(name));
-    let rules = facts
-        .about
-        .iter_mut()
-        .find(|(name, _)| *name == "after_sale");
+    let rules = facts.about.iter_mut().find(|(name, _)| *name == "after_sale");
     if let Some((_, Some(rules))) = rules {
         for (_, name) in rule_times {
             if let Some(at) = known["after_sale"].get(name) {
@@ -251,18 +231,12 @@ pub fn require(o: &OrganizerTexts, input: &mut FormState, fields: &[&str]) {
 }
 
 /// An entered text; `None` if there is none. The API accepts the same ones.
-pub fn text_of(
-    o: &OrganizerTexts,
-    input: &mut FormState,
-    field: &str,
-    chars_max: usize,
-) -> Option<Value> {
+pub fn text_of(o: &OrganizerTexts, input: &mut FormState, field: &str, chars_max: usize) -> Option<Value> {
     let text = input.text(field).to_owned();
     if text.is_empty() {
         return None;
     }
-    let is_text =
-        |letter: char| !letter.is_control() || letter == '\n' && chars_max == TEXT_CHARS_MAX;
+    let is_text = |letter: char| !letter.is_control() || letter == '\n' && chars_max == TEXT_CHARS_MAX;
     if text.chars().count() > chars_max {
         input.refuse(field, fill(o.too_long, &[&chars_max.to_string()]));
     } else if !text.chars().all(is_text) || !charts::is_visible(&text) {

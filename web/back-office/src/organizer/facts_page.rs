@@ -8,8 +8,7 @@ use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Map, Value, json};
 use web::shop::{
-    Failure, Form, Frame, Id, Language, PageResult, Shop, Visitor, form_status, private_html_with,
-    redirect,
+    Failure, Form, Frame, Id, Language, PageResult, Shop, Visitor, form_status, private_html_with, redirect,
 };
 
 use super::areas::wizard::{self, FestivalSize};
@@ -92,12 +91,7 @@ pub async fn save(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         draft.event.remove("date_of");
     }
     let had_queue = draft.event.get("queue").is_some_and(Value::is_object);
-    read(
-        &visitor.shop,
-        visitor.language,
-        &mut input,
-        &mut draft.event,
-    );
+    read(&visitor.shop, visitor.language, &mut input, &mut draft.event);
     if !had_queue && input.is("queue", "lot") && has_prices(&draft) {
         let places = prices::count_places(&visitor.shop, &draft).await?;
         draft.event["queue"]["admit_per_minute"] = rate::suggest(places).into();
@@ -119,16 +113,11 @@ impl FactsPage {
             o,
             t: TimelineTexts::of(visitor.language),
             a: AreaSetupTexts::of(visitor.language),
-            rows: further
-                .as_ref()
-                .map_or(Vec::new(), |_| further_dates::rows(&input)),
+            rows: further.as_ref().map_or(Vec::new(), |_| further_dates::rows(&input)),
             is_tour: further.is_some_and(|it| it.as_tour),
             has_prices: has_prices(draft),
             revision: draft.revision,
-            picture: draft
-                .about()
-                .map_or("", |about| text_in(about, "picture"))
-                .to_owned(),
+            picture: draft.about().map_or("", |about| text_in(about, "picture")).to_owned(),
             input,
             choices,
         })
@@ -158,8 +147,7 @@ fn has_prices(draft: &Draft) -> bool {
         Some(Value::Object(entries)) => !entries.is_empty(),
         _ => false,
     };
-    let has_tickets =
-        is_filled("prices") || is_filled("sections") || wizard::is_festival(&draft.event);
+    let has_tickets = is_filled("prices") || is_filled("sections") || wizard::is_festival(&draft.event);
     has_tickets && !draft.text("currency").is_empty()
 }
 

@@ -57,8 +57,7 @@ impl FileForm {
         });
         // Memory was taken for the announced length.
         let size = SizeLimit::new().whole_stream(announced.unwrap_or(bytes_max as u64));
-        let parts =
-            Multipart::with_constraints(chunks, boundary, Constraints::new().size_limit(size));
+        let parts = Multipart::with_constraints(chunks, boundary, Constraints::new().size_limit(size));
         let form = Self::collect(parts, announced.unwrap_or(0) as usize);
         match timeout(extract::time_max(bytes_max), form).await {
             Ok(Ok(Some(form))) => Ok(Some(form)),
@@ -68,18 +67,14 @@ impl FileForm {
     }
 
     /// `None` if there are too many fields, or one has no name or is no text.
-    async fn collect(
-        mut parts: Multipart<'_>,
-        file_capacity: usize,
-    ) -> multer::Result<Option<Self>> {
+    async fn collect(mut parts: Multipart<'_>, file_capacity: usize) -> multer::Result<Option<Self>> {
         let mut form = Self::default();
         for _ in 0..=FIELDS_MAX {
             let Some(mut part) = parts.next_field().await? else {
                 return Ok(Some(form));
             };
             // Browsers write quotation marks as `%22`.
-            let [name, file_name] =
-                [part.name(), part.file_name()].map(|it| Some(it?.replace("%22", "\"")));
+            let [name, file_name] = [part.name(), part.file_name()].map(|it| Some(it?.replace("%22", "\"")));
             let mut content = Vec::with_capacity(file_name.as_ref().map_or(0, |_| file_capacity));
             while let Some(chunk) = part.chunk().await? {
                 content.extend_from_slice(&chunk);

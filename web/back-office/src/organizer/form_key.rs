@@ -57,7 +57,5 @@ pub fn of_input(visitor: &Visitor, input: &FormState) -> String {
 /// The field and the reason for [`FormState::refuse`], if the key has already created something else. `fields::summary` shows it.
 pub fn explain(visitor: &Visitor, refusal: &Refusal) -> Option<(&'static str, &'static str)> {
     let why = OrganizerTexts::of(visitor.language).sent_before;
-    refusal
-        .is(Code::IDEMPOTENCY_KEY_REUSED)
-        .then_some((FIELD, why))
+    refusal.is(Code::IDEMPOTENCY_KEY_REUSED).then_some((FIELD, why))
 }

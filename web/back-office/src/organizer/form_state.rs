@@ -56,10 +56,7 @@ impl FormState {
 
     /// Names of all fields.
     pub fn fields(&self) -> impl Iterator<Item = &str> {
-        self.values
-            .keys()
-            .chain(self.error.keys())
-            .map(String::as_str)
+        self.values.keys().chain(self.error.keys()).map(String::as_str)
     }
 
     /// Notes why a value is not accepted. The first reason stays.

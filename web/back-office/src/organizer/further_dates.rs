@@ -110,21 +110,12 @@ pub fn read_start(
 }
 
 /// Writes the rows into a draft whose own start and time zone are set. Errors are noted at their fields.
-pub fn read(
-    o: &OrganizerTexts,
-    input: &mut FormState,
-    event: &mut Map<String, Value>,
-    as_tour: bool,
-) {
+pub fn read(o: &OrganizerTexts, input: &mut FormState, event: &mut Map<String, Value>, as_tour: bool) {
     let about = event.get("about").and_then(Value::as_object);
-    let [first, zone] =
-        ["starts_at", "time_zone"].map(|it| about.map_or("", |about| text_in(about, it)));
+    let [first, zone] = ["starts_at", "time_zone"].map(|it| about.map_or("", |about| text_in(about, it)));
     let first_shown = to_field(Some(first), zone);
     let usual_time = first_shown.split_once('T').unwrap_or_default().1;
-    let (first, zone) = (
-        text::parse_time(first),
-        TimeZone::get(zone).unwrap_or(TimeZone::UTC),
-    );
+    let (first, zone) = (text::parse_time(first), TimeZone::get(zone).unwrap_or(TimeZone::UTC));
     let mut dates: Vec<FurtherDate> = Vec::new();
     for row in all_rows() {
         let has_venue = as_tour && !input.text(&row.venue).is_empty();
@@ -146,9 +137,5 @@ pub fn read(
         }
         dates.push(FurtherDate { starts_at, venue });
     }
-    put(
-        event,
-        FURTHER_DATES,
-        Some(json!(FurtherDates { as_tour, dates })),
-    );
+    put(event, FURTHER_DATES, Some(json!(FurtherDates { as_tour, dates })));
 }

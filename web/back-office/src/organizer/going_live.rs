@@ -53,12 +53,7 @@ pub async fn show(visitor: &Visitor) -> PageResult {
         rows: orders.into_iter().map(row).collect(),
     };
     let mut tables = vec![
-        table(
-            g.unmarked,
-            g.unmarked_effect,
-            list.unmarked,
-            list.unmarked_total,
-        ),
+        table(g.unmarked, g.unmarked_effect, list.unmarked, list.unmarked_total),
         table(g.orders, g.effect, list.orders, list.total),
     ];
     tables.retain(|it| !it.rows.is_empty());

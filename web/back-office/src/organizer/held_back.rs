@@ -66,9 +66,7 @@ fn rows(hall: &Hall) -> Vec<Row<'_>> {
                     chairs: Vec::new(),
                 });
             }
-            rows[at]
-                .chairs
-                .extend(row.chairs.iter().map(|chair| &*chair.number));
+            rows[at].chairs.extend(row.chairs.iter().map(|chair| &*chair.number));
         }
     }
     rows
@@ -108,9 +106,7 @@ fn by_name(rows: &[Row<'_>]) -> BTreeMap<String, Named> {
         blocks.entry(row.block).or_insert(at);
     }
     for at in blocks.into_values().collect::<BTreeSet<_>>() {
-        names
-            .entry(words(rows[at].block))
-            .or_insert(Named::Block(at));
+        names.entry(words(rows[at].block)).or_insert(Named::Block(at));
     }
     names
 }
@@ -135,7 +131,8 @@ pub fn read(hall: &Hall, text: &str) -> Result<Vec<Value>, String> {
         }
     }
     partial.retain(|at, _| !whole.contains(&Named::Row(*at)));
-    let of_row = |at: usize, seats: Option<Vec<&str>>| json!({ "block": rows[at].block, "row": rows[at].label, "seats": seats });
+    let of_row =
+        |at: usize, seats: Option<Vec<&str>>| json!({ "block": rows[at].block, "row": rows[at].label, "seats": seats });
     let whole = whole.into_iter().map(|named| match named {
         Named::Row(at) => of_row(at, None),
         Named::Block(at) => json!({ "block": rows[at].block }),
@@ -173,13 +170,9 @@ impl<'a> Choice<'a> {
             let (chairs, single) = (&self.chairs, (number(part), part));
             let found = match range {
                 Some((from, to)) => {
-                    chairs.partition_point(|it| it.0 < Some(from))
-                        ..chairs.partition_point(|it| it.0 <= Some(to))
+                    chairs.partition_point(|it| it.0 < Some(from))..chairs.partition_point(|it| it.0 <= Some(to))
                 }
-                None => {
-                    chairs.partition_point(|it| *it < single)
-                        ..chairs.partition_point(|it| *it <= single)
-                }
+                None => chairs.partition_point(|it| *it < single)..chairs.partition_point(|it| *it <= single),
             };
             if found.is_empty() {
                 return None;
@@ -243,9 +236,7 @@ pub fn ids(hall: &Hall, held_back: &[Value]) -> Vec<String> {
     // Chairs by block and row. `None` stands for all rows, or all chairs.
     let mut named = BTreeMap::<_, BTreeSet<Option<&str>>>::new();
     for held in held_back {
-        let chairs = named
-            .entry((held["block"].as_str(), held["row"].as_str()))
-            .or_default();
+        let chairs = named.entry((held["block"].as_str(), held["row"].as_str())).or_default();
         match held["seats"].as_array() {
             Some(seats) => chairs.extend(seats.iter().filter_map(Value::as_str).map(Some)),
             None => _ = chairs.insert(None),
@@ -270,9 +261,7 @@ pub fn ids(hall: &Hall, held_back: &[Value]) -> Vec<String> {
 /// The chairs for which `is_held` is true, with those that follow each other as `1-10`.
 fn ranges(chairs: &[&str], is_held: impl Fn(&str) -> bool) -> String {
     let chairs = chairs.iter().copied();
-    let numbered = chairs
-        .clone()
-        .filter_map(|chair| Some((number(chair)?, chair)));
+    let numbered = chairs.clone().filter_map(|chair| Some((number(chair)?, chair)));
     let mut numbered: Vec<(u32, &str)> = numbered.collect();
     numbered.sort_unstable();
     let others = chairs.filter(|chair| number(chair).is_none() && is_held(chair));

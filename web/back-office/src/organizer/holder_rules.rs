@@ -19,10 +19,7 @@ const PERCENT: &str = "EUR";
 const WHOLE: u64 = 10_000;
 
 /// Names of the fields with times in the form, and in `about.after_sale`.
-pub const TIMES: [(&str, &str); 2] = [
-    ("tickets_end", "ends_at"),
-    ("returns_end", "returns_end_at"),
-];
+pub const TIMES: [(&str, &str); 2] = [("tickets_end", "ends_at"), ("returns_end", "returns_end_at")];
 
 /// Names of the switch and of the fee in the form, for returns and for resale.
 const SWITCHES: [(&str, &str); 2] = [("allow_returns", "kept"), ("allow_resale", "resale")];

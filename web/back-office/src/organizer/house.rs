@@ -7,9 +7,7 @@ use api_types::problem::Code;
 use askama::Template;
 use base::houses::colour::Colour;
 use serde::Deserialize;
-use web::shop::{
-    Form, Frame, PageResult, Params, Refusal, Visitor, invalid_form, private_html, redirect,
-};
+use web::shop::{Form, Frame, PageResult, Params, Refusal, Visitor, invalid_form, private_html, redirect};
 
 use super::form_state::FormState;
 use super::houses::{self, may};

@@ -26,9 +26,7 @@ pub async fn own(caller: &Caller) -> Result<HouseView, Refusal> {
 /// The house of an event.
 pub async fn of_event(caller: &Caller, event: &str) -> Result<HouseView, Refusal> {
     let event_id = Some(event.to_owned());
-    caller
-        .send(calls::house_show().query(&ShowQuery { event_id }))
-        .await
+    caller.send(calls::house_show().query(&ShowQuery { event_id })).await
 }
 
 pub fn may(house: &HouseView, task: &str) -> bool {

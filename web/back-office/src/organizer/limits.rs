@@ -37,11 +37,7 @@ pub fn lower_default(event: &mut Map<String, Value>) {
     let per_order = per_order.unwrap_or(TICKETS_WITH_WAITING_ROOM);
     let is_default = number("max_per_buyer") == Some(default_of(event));
     if is_default && per_order <= TICKETS_WITH_WAITING_ROOM {
-        put(
-            event,
-            "max_per_buyer",
-            Some(json!(TICKETS_WITH_WAITING_ROOM)),
-        );
+        put(event, "max_per_buyer", Some(json!(TICKETS_WITH_WAITING_ROOM)));
         put(event, "max_per_order", Some(json!(per_order)));
     }
 }
@@ -62,12 +58,7 @@ pub fn show(input: &mut FormState, event: &Map<String, Value>, places: u64) {
 }
 
 /// Changes the event's fields as the form says. Errors are noted at their fields.
-pub fn read(
-    o: &OrganizerTexts,
-    input: &mut FormState,
-    event: &mut Map<String, Value>,
-    places: u64,
-) {
+pub fn read(o: &OrganizerTexts, input: &mut FormState, event: &mut Map<String, Value>, places: u64) {
     if input.text("limit").is_empty() {
         input.refuse("limit", o.no_number);
     }
@@ -84,17 +75,9 @@ pub fn read(
 }
 
 /// Refuses a limit per order that the limit per person keeps buyers from reaching.
-pub fn check_reachable(
-    o: &OrganizerTexts,
-    input: &mut FormState,
-    per_order: Option<u64>,
-    per_person: u64,
-) {
+pub fn check_reachable(o: &OrganizerTexts, input: &mut FormState, per_order: Option<u64>, per_person: u64) {
     if per_order.is_some_and(|limit| limit > per_person) {
-        input.refuse(
-            "order_limit",
-            fill(o.above_per_person, &[&per_person.to_string()]),
-        );
+        input.refuse("order_limit", fill(o.above_per_person, &[&per_person.to_string()]));
     }
 }
 

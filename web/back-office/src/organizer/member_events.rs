@@ -7,9 +7,7 @@ use askama::Template;
 use catalogue::text;
 use locale::format::fill;
 use web::shop::visitor::HOUSE_HEADER;
-use web::shop::{
-    Failure, Form, Frame, Id, PageResult, Refusal, Visitor, invalid_form, private_html, redirect,
-};
+use web::shop::{Failure, Form, Frame, Id, PageResult, Refusal, Visitor, invalid_form, private_html, redirect};
 
 use super::events::when;
 use super::form_state::FormState;
@@ -30,10 +28,7 @@ pub struct EventChoice {
 
 impl EventChoice {
     pub async fn read(visitor: &Visitor, house: &HouseView) -> Result<Self, Failure> {
-        let caller = visitor
-            .person()?
-            .clone()
-            .with_header(HOUSE_HEADER, &house.house_id);
+        let caller = visitor.person()?.clone().with_header(HOUSE_HEADER, &house.house_id);
         let mut events = caller.send(calls::own_events()).await?.events;
         let now = visitor.shop.now();
         events.sort_by_cached_key(|event| {
@@ -77,8 +72,7 @@ impl EventChoice {
     fn select_present(&mut self, member: &MemberView) {
         for id in member.events.iter().flatten() {
             if self.options.iter().all(|(known, _)| known != id) {
-                self.options
-                    .push((id.clone(), self.h.absent_event.to_owned()));
+                self.options.push((id.clone(), self.h.absent_event.to_owned()));
             }
         }
         self.selected.clone_from(&member.events);

@@ -7,10 +7,7 @@ use askama::Template;
 use locale::format::fill;
 use serde::Deserialize;
 use web::shop::own_path::encode;
-use web::shop::{
-    Failure, Form, Frame, PageResult, Params, Refusal, Visitor, invalid_form, private_html,
-    redirect,
-};
+use web::shop::{Failure, Form, Frame, PageResult, Params, Refusal, Visitor, invalid_form, private_html, redirect};
 
 use super::form_state::FormState;
 use super::houses::{self, chosen};

@@ -193,16 +193,8 @@ pub fn routes() -> Pages {
         .form(preview::publish)
         .page("/organizer/drafts/{id}/picture", picture::show)
         .form(picture::change)
-        .edit(
-            "/organizer/drafts/{id}/questions",
-            questions::show,
-            questions::change,
-        )
-        .edit(
-            "/organizer/events/{id}/questions",
-            questions::show,
-            questions::change,
-        )
+        .edit("/organizer/drafts/{id}/questions", questions::show, questions::change)
+        .edit("/organizer/events/{id}/questions", questions::show, questions::change)
         .edit(
             "/organizer/drafts/{id}/translations",
             translations::show,
@@ -213,18 +205,10 @@ pub fn routes() -> Pages {
             translations::show,
             translations::save,
         )
-        .edit(
-            "/organizer/house/translations",
-            translations::show,
-            translations::save,
-        )
+        .edit("/organizer/house/translations", translations::show, translations::save)
         .page("/organizer/preview", text_preview::show)
         .form(text_preview::render)
-        .edit(
-            "/organizer/events/{id}/correct",
-            correct::show,
-            correct::act,
-        )
+        .edit("/organizer/events/{id}/correct", correct::show, correct::act)
         .page("/organizer/events/{id}/production", production::show)
         .form(production::act)
         .edit(
@@ -234,15 +218,8 @@ pub fn routes() -> Pages {
         )
         .page("/organizer/events/{id}/vouchers", vouchers::show)
         .form(vouchers::act)
-        .page(
-            "/organizer/events/{id}/vouchers/{number}/codes.csv",
-            vouchers::codes,
-        )
-        .edit(
-            "/organizer/events/{id}/standby",
-            standby::show,
-            standby::act,
-        )
+        .page("/organizer/events/{id}/vouchers/{number}/codes.csv", vouchers::codes)
+        .edit("/organizer/events/{id}/standby", standby::show, standby::act)
         .edit(
             "/organizer/events/{id}/bank-transfer",
             bank_transfer::show,
@@ -254,11 +231,7 @@ pub fn routes() -> Pages {
         .edit("/organizer/house/tax", tax::show, tax::change)
         .page("/organizer/house/people", members::show)
         .form(members::act)
-        .edit(
-            "/organizer/house/people/{id}",
-            member_events::show,
-            member_events::save,
-        )
+        .edit("/organizer/house/people/{id}", member_events::show, member_events::save)
         .page("/organizer/orders", orders::show)
         .edit("/organizer/orders/{id}", order::show, order::act)
         .page("/organizer/events/{id}/counter", counter::show)
@@ -286,25 +259,14 @@ pub fn routes() -> Pages {
         .form(closing::close)
         .page("/organizer/closings/file", closing::file)
         .page("/organizer/closings/{number}", closing_page::show)
-        .edit(
-            "/organizer/orders/{id}/receipts",
-            receipts::show,
-            receipts::change,
-        )
+        .edit("/organizer/orders/{id}/receipts", receipts::show, receipts::change)
         .edit("/organizer/events/{id}/doors", doors::show, doors::act)
         .page("/organizer/doors", doors::overview::show)
-        .edit(
-            "/organizer/orders/{id}/answers",
-            answers::show,
-            answers::save,
-        )
+        .edit("/organizer/orders/{id}/answers", answers::show, answers::save)
         .page("/organizer/orders/{id}/receipt.pdf", files::receipt)
         .page("/organizer/orders/{id}/receipt.xml", files::structured)
         .page("/organizer/orders/{id}/pro-forma.pdf", files::pro_forma)
-        .page(
-            "/organizer/orders/{id}/pro-forma.xml",
-            files::structured_pro_forma,
-        )
+        .page("/organizer/orders/{id}/pro-forma.xml", files::structured_pro_forma)
         .edit("/organizer/drafts/{id}/tax", tax::show, tax::change)
         .edit("/organizer/events/{id}/tax", tax::show, tax::change)
         .edit("/organizer/events/{id}", event::show, event::act)

@@ -106,10 +106,7 @@ pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>) -> PageRe
 }
 
 /// The statement for spreadsheets, for browsers, which have a cookie instead of a token.
-pub async fn file(
-    visitor: &Visitor,
-    Params(PageQuery { month, format }): Params<PageQuery>,
-) -> PageResult {
+pub async fn file(visitor: &Visitor, Params(PageQuery { month, format }): Params<PageQuery>) -> PageResult {
     let call = calls::show_statement().query(&StatementQuery { month, format });
     let file = visitor.person()?.open(call.request()).await?;
     Ok(private_file(file))

@@ -43,11 +43,7 @@ impl<'a> AreaOffer<'a> {
     }
 
     pub fn remaining(&self) -> u64 {
-        self.tiers
-            .iter()
-            .map(|it| it.remaining())
-            .max()
-            .unwrap_or(0)
+        self.tiers.iter().map(|it| it.remaining()).max().unwrap_or(0)
     }
 
     /// The message for a clerk who has asked for more than the `places` of its largest tier.

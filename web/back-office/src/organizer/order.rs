@@ -14,9 +14,7 @@ use web::shop::pages::credit;
 use web::shop::pages::receipts::{self, ReceiptLine};
 use web::shop::pages::ticket_past::TicketPast;
 use web::shop::texts::fill;
-use web::shop::{
-    Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect,
-};
+use web::shop::{Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect};
 
 use super::form_state::FormState;
 use super::houses::{may, of_event};
@@ -27,9 +25,7 @@ use super::order_tickets::{self, TicketLine};
 use super::orders::{Line, find_one};
 use super::reservations::{ReservationPanel, to_successor};
 use super::{amounts, refund, reserve_again, split};
-use crate::texts::{
-    AnswerTexts, ExchangeTexts, OfficeTexts, OrganizerTexts, PastTexts, ReceiptTexts, RefundTexts,
-};
+use crate::texts::{AnswerTexts, ExchangeTexts, OfficeTexts, OrganizerTexts, PastTexts, ReceiptTexts, RefundTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/order.html")]
@@ -122,21 +118,13 @@ impl OrderPage {
             _ => receipts::lines(caller, language, zone, id, &own).await?,
         };
         let mut tickets = match order.state() {
-            OrderState::Paid | OrderState::Pending => {
-                order_tickets::read(visitor, &order, &event).await?
-            }
+            OrderState::Paid | OrderState::Pending => order_tickets::read(visitor, &order, &event).await?,
             _ => Vec::new(),
         };
         let exchange = history.history.iter().rfind(|it| it.kind == "exchanged_to");
         let has_questions = event.about.questions.iter().flatten().next().is_some();
-        let code = order
-            .voucher
-            .as_ref()
-            .map(|it| fill(f.with_promo_code, &[&it.code]));
-        let source = history
-            .source
-            .as_deref()
-            .map(|it| fill(f.from_source, &[it]));
+        let code = order.voucher.as_ref().map(|it| fill(f.with_promo_code, &[&it.code]));
+        let source = history.source.as_deref().map(|it| fill(f.from_source, &[it]));
         let mut input = FormState::default();
         for (at, ticket) in tickets.iter_mut().enumerate() {
             let holder = order_history::transferred_to(f, &history, &ticket.id);
@@ -281,10 +269,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery
         page.past = Some(past);
     }
     if !query.freed.is_empty() {
-        let event = visitor
-            .person()?
-            .send(calls::event_show(&page.event))
-            .await?;
+        let event = visitor.person()?.send(calls::event_show(&page.event)).await?;
         let words = reserve_again::freed(visitor, &event, &query.freed);
         page.freed = (query.freed, words);
     }
@@ -304,9 +289,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         "split" => return split::act(visitor, &form, &id).await,
         "note" | "address" | "names" => return write(visitor, &form, &id).await,
         "delete_note" => {
-            caller
-                .send(calls::order_note_delete(&id, form.get("note")))
-                .await?;
+            caller.send(calls::order_note_delete(&id, form.get("note"))).await?;
         }
         "release" => {
             caller.send(calls::office_release(&id)).await?;

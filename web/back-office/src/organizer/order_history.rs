@@ -99,9 +99,7 @@ pub fn days(entries: Vec<HistoryEntry>, language: Language, zone: &str) -> Vec<D
 /// `None` for a kind of entry that this release does not have.
 fn describe(entry: &HistoryEntry, t: &HistoryTexts, language: Language) -> Option<String> {
     let amount = entry.price.as_ref();
-    let amount = amount.map_or(String::new(), |sum| {
-        price(language, sum.amount, &sum.currency)
-    });
+    let amount = amount.map_or(String::new(), |sum| price(language, sum.amount, &sum.currency));
     let with_amount = |text: Message<1>| fill(text, &[&amount]);
     let [number, place, door] =
         [&entry.number, &entry.place, &entry.door].map(|text| text.as_deref().unwrap_or_default());

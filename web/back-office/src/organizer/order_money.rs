@@ -3,9 +3,7 @@
 use api_types::client::calls;
 use api_types::debts::{HoldReason, PayoutRequest, RefundHoldView};
 use api_types::office::OrderHistory;
-use api_types::orders::{
-    DisputeView, ExpectedPrice, OrderView, Price, RefundPart, RefundRequest, SuspensionView,
-};
+use api_types::orders::{DisputeView, ExpectedPrice, OrderView, Price, RefundPart, RefundRequest, SuspensionView};
 use api_types::problem::Code;
 use locale::Message;
 use locale::format::price;
@@ -53,9 +51,7 @@ impl HoldLine {
             HoldReason::Repair => (m.held_repair, None),
             HoldReason::Upgrade => (m.held_upgrade, None),
             HoldReason::SettlementReport => (m.held_settlement_report, None),
-            HoldReason::PayoutFiles => {
-                (m.held_payout_files, Some((m.open_bank, super::bank::PATH)))
-            }
+            HoldReason::PayoutFiles => (m.held_payout_files, Some((m.open_bank, super::bank::PATH))),
             HoldReason::CrossedRefund => (m.held_crossed_refund, None),
             HoldReason::UnknownRefund => (m.held_unknown_refund, None),
             HoldReason::UnsettledRefund => (m.held_unsettled_refund, None),
@@ -103,10 +99,7 @@ fn say(language: Language, words: Message<1>, amount: &Price) -> String {
 }
 
 /// Tells the clerk how to pay out these parts; empty without any.
-pub fn instruction<'a>(
-    language: Language,
-    parts: impl IntoIterator<Item = &'a RefundPart>,
-) -> String {
+pub fn instruction<'a>(language: Language, parts: impl IntoIterator<Item = &'a RefundPart>) -> String {
     let m = RefundTexts::of(language);
     let sentences = parts.into_iter().map(|part| {
         let words = match &*part.method {
@@ -125,11 +118,7 @@ pub fn disputes(language: Language, order: &OrderView) -> Vec<String> {
     let m = RefundTexts::of(language);
     let with_reason = |words, amount: &Price, reason: &str| match reason {
         "" => say(language, words, amount),
-        _ => format!(
-            "{} {}",
-            say(language, words, amount),
-            fill(m.reason, &[reason])
-        ),
+        _ => format!("{} {}", say(language, words, amount), fill(m.reason, &[reason])),
     };
     let dispute = |dispute: &DisputeView| {
         let words = match &*dispute.status {

@@ -54,10 +54,7 @@ fn without_answers(visitor: &Visitor, order: &OrderView) -> Vec<TicketAnswers> {
         transferred: false,
         not_asked: Vec::new(),
         seat: seat.place().map(|place| t.chair_name(place)),
-        section: seat
-            .place()
-            .map_or(seat.section(), |place| &place.block)
-            .to_owned(),
+        section: seat.place().map_or(seat.section(), |place| &place.block).to_owned(),
         ticket_type: seat.ticket_type().map(str::to_owned),
         complimentary: seat.is_complimentary(),
         name: None,
@@ -67,11 +64,7 @@ fn without_answers(visitor: &Visitor, order: &OrderView) -> Vec<TicketAnswers> {
 }
 
 /// The valid tickets of a paid order, or the seats of a reserved one.
-pub async fn read(
-    visitor: &Visitor,
-    order: &OrderView,
-    event: &EventView,
-) -> Result<Vec<TicketLine>, Refusal> {
+pub async fn read(visitor: &Visitor, order: &OrderView, event: &EventView) -> Result<Vec<TicketLine>, Refusal> {
     let call = calls::order_answers(&order.order_id);
     let answers = match visitor.caller().send(call).await {
         // The caller has read the order, so their role does not include names and answers.
@@ -89,11 +82,7 @@ pub async fn read(
     let seats = order.seat_of_each_ticket();
     let lines = answers.tickets.into_iter().zip(seats).enumerate();
     let lines = lines.map(|(at, (ticket, seat))| TicketLine {
-        id: order
-            .ticket_ids
-            .get(at)
-            .cloned()
-            .unwrap_or_else(|| at.to_string()),
+        id: order.ticket_ids.get(at).cloned().unwrap_or_else(|| at.to_string()),
         plate: Plate {
             t: PageTexts::of(visitor.language),
             letter: letter_of(event, seat.section()),

@@ -10,9 +10,7 @@ use sale::tickets::words::order_name;
 use serde::Deserialize;
 use web::shop::format::{event_time, ticket_price};
 use web::shop::texts::fill;
-use web::shop::{
-    Caller, Failure, Frame, Language, PageResult, Params, Refusal, Visitor, private_html, redirect,
-};
+use web::shop::{Caller, Failure, Frame, Language, PageResult, Params, Refusal, Visitor, private_html, redirect};
 
 use crate::texts::{OfficeTexts, OrganizerTexts, PageTexts};
 
@@ -57,9 +55,7 @@ pub struct SearchQuery {
 
 pub async fn find(caller: &Caller, text: &str) -> Result<FoundOrders, Refusal> {
     let text = Some(text.to_owned());
-    caller
-        .send(calls::orders_find().query(&FindQuery { text }))
-        .await
+    caller.send(calls::orders_find().query(&FindQuery { text })).await
 }
 
 /// The order with an id. A role that reads orders and does not find people gets it without its buyer.
@@ -91,10 +87,7 @@ async fn without_buyer(visitor: &Visitor, id: &str) -> Result<FoundOrder, Failur
     Ok(FoundOrder {
         seats: seats.collect(),
         order_id: order.order_id,
-        name: Some(format!(
-            "{} {number}",
-            OfficeTexts::of(visitor.language).order
-        )),
+        name: Some(format!("{} {number}", OfficeTexts::of(visitor.language).order)),
         number,
         event_id: order.event_id,
         event: event.name,
@@ -121,9 +114,7 @@ pub async fn show(visitor: &Visitor, Params(search): Params<SearchQuery>) -> Pag
             Err(refusal) => return Err(refusal.into()),
         },
     };
-    if let Some([order]) = found
-        .as_ref()
-        .map(|found: &FoundOrders| found.orders.as_slice())
+    if let Some([order]) = found.as_ref().map(|found: &FoundOrders| found.orders.as_slice())
         && search.open
     {
         return Ok(redirect(&format!("/organizer/orders/{}", order.order_id)));
@@ -140,9 +131,7 @@ pub async fn show(visitor: &Visitor, Params(search): Params<SearchQuery>) -> Pag
         has_more: found.as_ref().is_some_and(|found| found.more),
         found: found.map(|found| {
             let orders = found.orders.into_iter();
-            orders
-                .map(|order| Line::new(visitor.language, order))
-                .collect()
+            orders.map(|order| Line::new(visitor.language, order)).collect()
         }),
     }))
 }

@@ -139,12 +139,7 @@ impl Owner {
     }
 
     /// Stores a detail. A house has no questions.
-    pub async fn set(
-        self,
-        caller: &Caller,
-        detail: Detail,
-        expected_version: Option<u64>,
-    ) -> Result<(), Refusal> {
+    pub async fn set(self, caller: &Caller, detail: Detail, expected_version: Option<u64>) -> Result<(), Refusal> {
         let about = detail.into_about();
         match self {
             Self::Draft(mut draft) => {
@@ -164,9 +159,7 @@ impl Owner {
                     about: Some(about),
                     ..ChangeRequest::default()
                 };
-                caller
-                    .send(calls::event_change(&event.event_id, &change))
-                    .await?;
+                caller.send(calls::event_change(&event.event_id, &change)).await?;
             }
             Self::House(house) => {
                 let change = HouseChange {

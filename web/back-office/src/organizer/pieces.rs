@@ -7,9 +7,7 @@ use super::amounts;
 use super::form_state::FormState;
 
 /// Notes and coins of currencies with cents, in minor units.
-const VALUES: [u64; 14] = [
-    20_000, 10_000, 5_000, 2_000, 1_000, 500, 200, 100, 50, 20, 10, 5, 2, 1,
-];
+const VALUES: [u64; 14] = [20_000, 10_000, 5_000, 2_000, 1_000, 500, 200, 100, 50, 20, 10, 5, 2, 1];
 /// More than a till can hold, so that sums stay small.
 const PIECES_MAX: u64 = 100_000;
 
@@ -35,9 +33,7 @@ pub fn field(value: u64) -> String {
 /// Their sum, if the form has any. It becomes the field `counted` if `overwrites` is set, or if that is empty or has the previous sum,
 /// which the hidden field `added` keeps. An amount that the clerk has typed stays.
 pub fn take_sum(input: &mut FormState, currency: &str, overwrites: bool, why: &str) -> Option<u64> {
-    let is_counted = VALUES
-        .into_iter()
-        .any(|it| !input.text(&field(it)).is_empty());
+    let is_counted = VALUES.into_iter().any(|it| !input.text(&field(it)).is_empty());
     let sum = add_up(input, why);
     if !is_counted || input.faults() > 0 {
         return None;

@@ -16,8 +16,7 @@ use locale::format::{fill, price};
 use web::shop::format::{Show, Time, event_time, number};
 use web::shop::pages::event::EventPage;
 use web::shop::{
-    Caller, Failure, Form, Frame, Id, PageResult, Refusal, Visitor, invalid_form,
-    private_html_with, redirect,
+    Caller, Failure, Form, Frame, Id, PageResult, Refusal, Visitor, invalid_form, private_html_with, redirect,
 };
 
 use super::causes::{Localized, event_refusal, is_about_content};
@@ -168,15 +167,10 @@ async fn preview(visitor: &Visitor, draft: &Draft, message: &'static str) -> Pag
     let n = NewEventTexts::of(language);
     let further = further_dates::of(&draft.event).unwrap_or_default();
     let date_line = |date: &FurtherDate| {
-        let when = event_time(
-            language,
-            Some(&date.starts_at),
-            event.about.time_zone.as_deref(),
-        );
+        let when = event_time(language, Some(&date.starts_at), event.about.time_zone.as_deref());
         format!("{when} · {}", date.venue.as_ref().unwrap_or(&event.venue))
     };
-    let is_interrupted =
-        !further.dates.is_empty() && exists(visitor.person()?, &event.event_id).await?;
+    let is_interrupted = !further.dates.is_empty() && exists(visitor.person()?, &event.event_id).await?;
     let originals = Originals::of_event(language, &serde_json::json!(draft.event));
     let asks_for_tax = tax_question::is_open(visitor.person()?, draft, &event).await?;
     let page = PreviewPage {
@@ -200,10 +194,7 @@ async fn preview(visitor: &Visitor, draft: &Draft, message: &'static str) -> Pag
         becomes_tour: further.as_tour,
         opens,
         rate: event.queue.as_ref().map_or(String::new(), |queue| {
-            fill(
-                o.admits,
-                &[&number(language, queue.admit_per_minute.into())],
-            )
+            fill(o.admits, &[&number(language, queue.admit_per_minute.into())])
         }),
         night: event.tour.as_ref().map_or("", |_| t.as_night_more),
         message: match message {

@@ -14,10 +14,7 @@ use locale::format::fill;
 use serde_json::{Map, Value, json};
 use web::shop::categories::letter;
 use web::shop::format::number;
-use web::shop::{
-    Failure, Form, Frame, Id, Language, PageResult, Shop, Visitor, invalid_form, private_html,
-    redirect,
-};
+use web::shop::{Failure, Form, Frame, Id, Language, PageResult, Shop, Visitor, invalid_form, private_html, redirect};
 
 use super::areas::wizard;
 use super::draft::{Draft, put, text_in};
@@ -120,11 +117,7 @@ fn places_in(section: &Map<String, Value>) -> u64 {
 
 /// The categories that have places.
 fn categories(hall: &Hall) -> Vec<(String, String, u64)> {
-    let used: BTreeSet<u8> = hall
-        .sections
-        .iter()
-        .map(|section| section.category)
-        .collect();
+    let used: BTreeSet<u8> = hall.sections.iter().map(|section| section.category).collect();
     let category = |number: u8| {
         let known = &hall.categories[usize::from(number)];
         let sections = hall.sections.iter();
@@ -180,9 +173,7 @@ pub async fn save(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let c = CorrectTexts::of(visitor.language);
     held_back::change(shop, c, &mut input, &mut draft);
     if input.faults() > 0 {
-        return Ok(invalid_form(&PricesPage::new(
-            visitor, &draft, &places, input,
-        )));
+        return Ok(invalid_form(&PricesPage::new(visitor, &draft, &places, input)));
     }
     let draft = draft.save(caller, revision).await?;
     Ok(redirect(&match action {
@@ -198,11 +189,7 @@ pub async fn save(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
 impl PricesPage {
     fn has_conditions(&self) -> bool {
         let excluded = self.lines.iter().flat_map(|line| &line.excluded);
-        let mut fields = self
-            .types
-            .iter()
-            .map(|column| &column.adult)
-            .chain(excluded);
+        let mut fields = self.types.iter().map(|column| &column.adult).chain(excluded);
         fields.any(|field| self.input.is(field, "1"))
     }
 
@@ -226,9 +213,7 @@ impl PricesPage {
             places: String::new(),
             name: format!("section-{at}"),
             count: format!("places-{at}"),
-            prices: (0..types)
-                .map(|kind| format!("price-{at}-{kind}"))
-                .collect(),
+            prices: (0..types).map(|kind| format!("price-{at}-{kind}")).collect(),
             excluded: (0..types)
                 .map(|kind| type_conditions::excluded_field(at, kind))
                 .collect(),
@@ -248,8 +233,7 @@ impl PricesPage {
             }
             Places::Sections(sections) => {
                 let typed_lines = (0..LINES_MAX).rev();
-                let mut typed_lines =
-                    typed_lines.filter(|at| !input.text(&format!("section-{at}")).is_empty());
+                let mut typed_lines = typed_lines.filter(|at| !input.text(&format!("section-{at}")).is_empty());
                 let used = typed_lines.next().map_or(0, |last| last + 1);
                 let all = (used + MORE_LINES).min(LINES_MAX).max(sections.len());
                 let with_rows = |at: usize| seats_in_rows(sections.get(at)?);
@@ -327,11 +311,7 @@ fn fill_form(language: Language, draft: &Draft, places: &Places) -> FormState {
         known => known,
     };
     input.set("currency", currency);
-    limits::show(
-        &mut input,
-        &draft.event,
-        places.count() + wizard::places(&draft.event),
-    );
+    limits::show(&mut input, &draft.event, places.count() + wizard::places(&draft.event));
     let types = draft.event.get("ticket_types").and_then(Value::as_array);
     let types = types.into_iter().flatten().filter_map(Value::as_object);
     for (at, kind) in types.clone().enumerate() {
@@ -365,10 +345,7 @@ fn fill_form(language: Language, draft: &Draft, places: &Places) -> FormState {
             for (at, section) in sections.iter().enumerate() {
                 let further = section.get("type_prices").and_then(Value::as_array);
                 let further = further.into_iter().flatten();
-                set_prices(
-                    at,
-                    section.get("price").into_iter().chain(further).collect(),
-                );
+                set_prices(at, section.get("price").into_iter().chain(further).collect());
             }
             for (at, section) in sections.iter().enumerate() {
                 input.set(&format!("section-{at}"), text_in(section, "name"));
@@ -379,10 +356,7 @@ fn fill_form(language: Language, draft: &Draft, places: &Places) -> FormState {
         }
     }
     let lines: Vec<[&str; 2]> = match places {
-        Places::Hall(categories) => categories
-            .iter()
-            .map(|(key, name, _)| [&**key, name])
-            .collect(),
+        Places::Hall(categories) => categories.iter().map(|(key, name, _)| [&**key, name]).collect(),
         Places::Sections(sections) => sections.iter().map(|it| [text_in(it, "name"); 2]).collect(),
     };
     for (at, kind) in types.enumerate() {
@@ -392,12 +366,7 @@ fn fill_form(language: Language, draft: &Draft, places: &Places) -> FormState {
 }
 
 /// Changes the event's fields as the form says. Errors are noted at their fields.
-fn read(
-    o: &OrganizerTexts,
-    input: &mut FormState,
-    event: &mut Map<String, Value>,
-    places: &Places,
-) {
+fn read(o: &OrganizerTexts, input: &mut FormState, event: &mut Map<String, Value>, places: &Places) {
     let is_finished = matches!(input.get("action"), "preview" | "areas");
     let currency = input.text("currency").to_owned();
     if currency.len() != 3 || !currency.bytes().all(|byte| byte.is_ascii_uppercase()) {
@@ -450,11 +419,7 @@ fn read_types(
     places: &Places,
 ) -> Vec<usize> {
     let lines: Vec<(usize, String)> = match places {
-        Places::Hall(categories) => categories
-            .iter()
-            .map(|(key, ..)| key.clone())
-            .enumerate()
-            .collect(),
+        Places::Hall(categories) => categories.iter().map(|(key, ..)| key.clone()).enumerate().collect(),
         Places::Sections(sections) => {
             let name = |at| (at, input.text(&format!("section-{at}")).to_owned());
             let lines = (0..LINES_MAX.max(sections.len())).map(name);
@@ -519,9 +484,7 @@ fn read_prices(
             Some(price) => prices.push(price),
             None if !amount.is_empty() => input.refuse(&field, o.no_amount),
             // The API needs a price also where a type is not sold.
-            None if type_conditions::is_excluded(input, line, *kind) => {
-                prices.extend(prices.first().copied())
-            }
+            None if type_conditions::is_excluded(input, line, *kind) => prices.extend(prices.first().copied()),
             None if is_finished => input.refuse(&field, o.no_price),
             None => {}
         }

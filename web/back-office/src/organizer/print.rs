@@ -38,30 +38,16 @@ struct Printed {
     short_code: String,
 }
 
-pub async fn pdf(
-    visitor: &Visitor,
-    Id(id): Id,
-    Params(query): Params<TicketsFileQuery>,
-) -> PageResult {
+pub async fn pdf(visitor: &Visitor, Id(id): Id, Params(query): Params<TicketsFileQuery>) -> PageResult {
     let file = visitor
         .person()?
         .send(calls::order_tickets_pdf(&id).query(&query))
         .await?;
-    Ok(download(
-        "application/pdf",
-        "inline; filename=\"tickets.pdf\"",
-        file,
-    ))
+    Ok(download("application/pdf", "inline; filename=\"tickets.pdf\"", file))
 }
 
-pub async fn roll(
-    visitor: &Visitor,
-    Id(id): Id,
-    Params(query): Params<TicketsFileQuery>,
-) -> PageResult {
-    let ids: Vec<&str> = std::iter::once(id.as_str())
-        .chain(query.further_orders())
-        .collect();
+pub async fn roll(visitor: &Visitor, Id(id): Id, Params(query): Params<TicketsFileQuery>) -> PageResult {
+    let ids: Vec<&str> = std::iter::once(id.as_str()).chain(query.further_orders()).collect();
     if ids.len() > ORDERS_PER_FILE_MAX {
         return Err(Failure::BadForm);
     }
@@ -102,9 +88,7 @@ async fn read_order(visitor: &Visitor, id: &str) -> Result<PrintedOrder, Failure
         tickets.push(Printed {
             when: ticket_times(visitor.language, &event, &ticket),
             ticket_type: ticket_kind(visitor.language, &ticket).unwrap_or_default(),
-            price: take_seat(&mut seats, &ticket)
-                .map(price)
-                .unwrap_or_default(),
+            price: take_seat(&mut seats, &ticket).map(price).unwrap_or_default(),
             code: String::from_utf8_lossy(&code).into_owned(),
             place: match &ticket.place {
                 Some(place) => t.place_name(place),

@@ -63,7 +63,6 @@ impl ProblemsPage {
 
     /// The page on which the backups can be moved, if that is a remedy.
     fn backups_path(&self, problem: &ShopProblem) -> Option<&'static str> {
-        matches!(problem.kind.as_str(), "no_second_place" | "backup_failing")
-            .then_some(backups::PATH)
+        matches!(problem.kind.as_str(), "no_second_place" | "backup_failing").then_some(backups::PATH)
     }
 }

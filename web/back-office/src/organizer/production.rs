@@ -10,8 +10,7 @@ use catalogue::text;
 use locale::format::fill;
 use serde::Deserialize;
 use web::shop::{
-    Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor, private_html,
-    private_html_with, redirect,
+    Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor, private_html, private_html_with, redirect,
 };
 
 use super::all_dates::{self, Change, date_label};
@@ -52,17 +51,8 @@ struct DateLine {
 impl DateLine {
     fn of(language: Language, event: EventSummary) -> Self {
         Self {
-            when: date_label(
-                language,
-                event.starts_at.as_deref(),
-                event.time_zone.as_deref(),
-            ),
-            state: state(
-                language,
-                event.sale(),
-                &event.opens_at,
-                event.sells_in_phases,
-            ),
+            when: date_label(language, event.starts_at.as_deref(), event.time_zone.as_deref()),
+            state: state(language, event.sale(), &event.opens_at, event.sells_in_phases),
             sold: Sold::of(language, event.counts),
             is_unlisted: event.unlisted,
             id: event.event_id,
@@ -76,10 +66,7 @@ fn path(id: &str) -> String {
 }
 
 /// An event that the visitor has the right to change, and its house.
-pub async fn event_to_change(
-    visitor: &Visitor,
-    id: &str,
-) -> Result<(EventView, HouseView), Failure> {
+pub async fn event_to_change(visitor: &Visitor, id: &str) -> Result<(EventView, HouseView), Failure> {
     let caller = visitor.person()?;
     require_own(caller, id).await?;
     let house = houses::of_event(caller, id).await?;
@@ -198,11 +185,7 @@ impl ProductionPage {
         let is_night = |it: &EventSummary| tour.is_some() && it.tour_id.as_ref() == tour;
         let mut other_nights = candidates.clone();
         other_nights.retain(is_night);
-        let nights: Vec<_> = dates
-            .iter()
-            .chain(&other_nights)
-            .filter(|it| is_night(it))
-            .collect();
+        let nights: Vec<_> = dates.iter().chain(&other_nights).filter(|it| is_night(it)).collect();
         let input = series::empty_form(shop, &event, &nights);
         candidates.sort_by_key(|it| it.name != event.name);
         let line = |event| DateLine::of(language, event);
@@ -237,9 +220,6 @@ impl ProductionPage {
     /// Names and labels of the fields for new dates.
     fn date_fields(&self) -> Vec<(String, String)> {
         let labels = (1_usize..).map(|number| fill(self.o.date, &[&number.to_string()]));
-        series::fields(&self.input)
-            .into_iter()
-            .zip(labels)
-            .collect()
+        series::fields(&self.input).into_iter().zip(labels).collect()
     }
 }

@@ -80,12 +80,7 @@ impl Line {
 
 impl QuestionsPage {
     /// `more`: empty lines behind the used ones.
-    async fn new(
-        visitor: &Visitor,
-        owner: &Owner,
-        input: FormState,
-        more: usize,
-    ) -> Result<Self, Failure> {
+    async fn new(visitor: &Visitor, owner: &Owner, input: FormState, more: usize) -> Result<Self, Failure> {
         let q = QuestionTexts::of(visitor.language);
         let used = (0..MERGED_LINES_MAX).rev().find(|number| {
             let line = Line::new(*number);
@@ -144,27 +139,17 @@ fn type_names(owner: &Owner) -> Vec<String> {
     match owner {
         Owner::Draft(draft) => {
             let types = draft.event.get("ticket_types").and_then(|it| it.as_array());
-            let names = types
-                .into_iter()
-                .flatten()
-                .filter_map(|it| it["name"].as_str());
+            let names = types.into_iter().flatten().filter_map(|it| it["name"].as_str());
             names.map(str::to_owned).collect()
         }
-        Owner::Event(event) => event
-            .ticket_types
-            .iter()
-            .map(|it| it.name.clone())
-            .collect(),
+        Owner::Event(event) => event.ticket_types.iter().map(|it| it.name.clone()).collect(),
         Owner::House(_) => Vec::new(),
     }
 }
 
 /// The field and the value of a checkbox for each of these areas or ticket types. `start` begins the fields of one question.
 fn checkboxes<'a>(start: &str, names: &'a [String]) -> Vec<(String, &'a String)> {
-    (0..)
-        .map(|at: usize| format!("{start}_{at}"))
-        .zip(names)
-        .collect()
+    (0..).map(|at: usize| format!("{start}_{at}")).zip(names).collect()
 }
 
 fn ticked(input: &FormState, start: &str, names: &[String]) -> Vec<String> {
@@ -177,14 +162,7 @@ fn ticked(input: &FormState, start: &str, names: &[String]) -> Vec<String> {
 
 fn tick(input: &mut FormState, start: &str, names: &[String], chosen: &[String]) {
     for (field, name) in checkboxes(start, names) {
-        input.set(
-            &field,
-            if chosen.contains(name) {
-                name.as_str()
-            } else {
-                ""
-            },
-        );
+        input.set(&field, if chosen.contains(name) { name.as_str() } else { "" });
     }
 }
 
@@ -193,9 +171,7 @@ fn fields(owner: &Owner) -> FormState {
     let questions = match owner {
         Owner::Draft(draft) => {
             let questions = draft.about().and_then(|about| about.get("questions"));
-            let questions = questions
-                .cloned()
-                .map(serde_json::from_value::<Vec<Question>>);
+            let questions = questions.cloned().map(serde_json::from_value::<Vec<Question>>);
             questions.and_then(Result::ok)
         }
         Owner::Event(event) => event.about.questions.clone(),
@@ -231,11 +207,7 @@ fn fields(owner: &Owner) -> FormState {
 }
 
 /// The questions in the form, and the lines in which they stand. Errors are noted at their fields.
-fn read(
-    q: &QuestionTexts,
-    input: &mut FormState,
-    owner: &Owner,
-) -> (Vec<Question>, Vec<Option<usize>>) {
+fn read(q: &QuestionTexts, input: &mut FormState, owner: &Owner) -> (Vec<Question>, Vec<Option<usize>>) {
     let (areas, types) = (area_names(owner), type_names(owner));
     let id = |text: &str| Some(text.to_owned()).filter(|id| !id.is_empty());
     let (mut questions, mut lines) = (Vec::new(), Vec::new());
@@ -252,8 +224,7 @@ fn read(
         });
         lines.push(None);
     }
-    let names_everybody =
-        |it: &Question| !it.optional && it.areas.is_empty() && it.ticket_types.is_empty();
+    let names_everybody = |it: &Question| !it.optional && it.areas.is_empty() && it.ticket_types.is_empty();
     if is_protected(owner) && !questions.first().is_some_and(names_everybody) {
         input.refuse("names", q.names_protected);
     }
@@ -279,28 +250,20 @@ fn read(
             _ => "text",
         };
         let are_different = options.iter().collect::<BTreeSet<_>>().len() == options.len();
-        let are_short = options
-            .iter()
-            .all(|option| option.chars().count() <= OPTION_CHARS_MAX);
+        let are_short = options.iter().all(|option| option.chars().count() <= OPTION_CHARS_MAX);
         if text.is_empty() || text.chars().count() > TEXT_CHARS_MAX {
             input.refuse(&line.text, q.no_text);
         } else if !known.insert(text.clone()) {
             input.refuse(&line.text, q.twice);
         }
-        if kind == "choice"
-            && !(are_different && are_short && (1..=OPTIONS_MAX).contains(&options.len()))
-        {
+        if kind == "choice" && !(are_different && are_short && (1..=OPTIONS_MAX).contains(&options.len())) {
             input.refuse(&line.options, q.no_options);
         }
         questions.push(Question {
             id: id(input.text(&line.id)),
             kind: kind.to_owned(),
             text,
-            options: if kind == "choice" {
-                options
-            } else {
-                Vec::new()
-            },
+            options: if kind == "choice" { options } else { Vec::new() },
             optional: input.get(&line.optional) == "1",
             per_order: input.get(&line.per_order) == "1",
             areas: ticked(input, &line.areas, &areas),

@@ -7,17 +7,14 @@ use api_types::events::SaleRequest;
 use api_types::phases::PhaseChange;
 use api_types::problem::Code;
 use api_types::readiness::{
-    Basis, ExpectationRequest, Figure, Readiness, ReadinessQuery, ReadyCheck, SaleForecast,
-    SaleLimit, Verdict,
+    Basis, ExpectationRequest, Figure, Readiness, ReadinessQuery, ReadyCheck, SaleForecast, SaleLimit, Verdict,
 };
 use askama::Template;
 use catalogue::text;
 use ledger::limits::WAITING_ROOM_BUYERS_MAX;
 use locale::format::{LocalTime, fill, number, percent};
 use serde::Deserialize;
-use web::shop::{
-    Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, private_html_with, redirect,
-};
+use web::shop::{Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, private_html_with, redirect};
 
 use super::form_state::FormState;
 use super::limits::count;
@@ -67,8 +64,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let mut input = FormState::of(&form);
     match form.get("action") {
         "check" => {
-            let [people, arrivals_per_minute, purchases_per_minute] =
-                numbers(visitor.language, &mut input);
+            let [people, arrivals_per_minute, purchases_per_minute] = numbers(visitor.language, &mut input);
             let Some(people) = people.filter(|_| input.faults() == 0) else {
                 if people.is_none() {
                     input.refuse(FIELDS[0], o.no_number);
@@ -170,11 +166,7 @@ fn state(language: Language, r: &ReadyTexts, ready: &Readiness) -> String {
     };
     let (name, opening) = (sale.phase_name.as_deref(), local(&sale.opens_at));
     let name = name.unwrap_or(r.own_sale);
-    let (now, day, time) = (
-        local(&ready.checked_at),
-        opening.day(language),
-        opening.clock(language),
-    );
+    let (now, day, time) = (local(&ready.checked_at), opening.day(language), opening.clock(language));
     let day_number = |it: &LocalTime| it.clock_ms() / DAY_MS;
     let opens = match day_number(&opening).saturating_sub(day_number(&now)) {
         _ if sale.has_opened => fill(r.has_opened, &[name]),
@@ -219,8 +211,7 @@ fn terms(language: Language, r: &ReadyTexts, forecast: &SaleForecast) -> String 
         SaleLimit::Emails => r.by_emails,
         SaleLimit::Machine => r.by_machine,
     };
-    let [tickets, rate] =
-        [forecast.tickets, forecast.people_per_minute].map(|it| number(language, it));
+    let [tickets, rate] = [forecast.tickets, forecast.people_per_minute].map(|it| number(language, it));
     let buying = percent(language, forecast.buying_percent * 100);
     let each = forecast.tickets_per_buyer.to_string();
     let assumed = fill(r.assumptions, &[&buying, &each]);

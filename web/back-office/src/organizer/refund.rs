@@ -2,8 +2,7 @@
 
 use api_types::client::calls;
 use api_types::orders::{
-    CreditAction, CreditRefund, ExpectedPrice, OrderView, RefundPart, RefundQuery, RefundRequest,
-    SeatView,
+    CreditAction, CreditRefund, ExpectedPrice, OrderView, RefundPart, RefundQuery, RefundRequest, SeatView,
 };
 use api_types::problem::Code;
 use askama::Template;
@@ -91,12 +90,8 @@ impl Scope {
         match self {
             Self::Tickets => ["refund", f.refund, f.refund_final],
             Self::Amount => ["refund_amount", m.refund_amount, m.refund_amount_more],
-            Self::Credit(CreditAction::PayOut) => {
-                ["pay_out_credit", m.pay_out_credit, m.pay_out_credit_more]
-            }
-            Self::Credit(CreditAction::Withdraw) => {
-                ["withdraw_credit", m.withdraw_credit, m.withdraw_credit_more]
-            }
+            Self::Credit(CreditAction::PayOut) => ["pay_out_credit", m.pay_out_credit, m.pay_out_credit_more],
+            Self::Credit(CreditAction::Withdraw) => ["withdraw_credit", m.withdraw_credit, m.withdraw_credit_more],
         }
     }
 }
@@ -138,14 +133,9 @@ impl Draft<'_> {
         let (f, m) = (OfficeTexts::of(language), RefundTexts::of(language));
         let currency = &self.order.price.currency;
         let say = |words, amount| fill(words, &[&price(language, amount, currency)]);
-        let [online, credited] =
-            ["online", "credit"].map(|method| sum(parts, |it| it.method == method));
+        let [online, credited] = ["online", "credit"].map(|method| sum(parts, |it| it.method == method));
         let (due, input) = (sum(parts, is_paid_out), self.amount.unwrap_or(0));
-        let fee = if self.scope == Scope::Tickets {
-            input
-        } else {
-            0
-        };
+        let fee = if self.scope == Scope::Tickets { input } else { 0 };
         let owed = sum(parts, |it| it.method == "online" && it.state == "owed");
         let held = sum(parts, |it| it.method != "online" && it.state == "owed");
         let others = [
@@ -161,8 +151,7 @@ impl Draft<'_> {
             others.push(m.no_money.to_owned());
         }
         let total = credit::amounts(language, [online + due + held, credited], currency);
-        let is_transfer =
-            due > 0 && due == sum(parts, |it| is_paid_out(it) && it.method == "transfer");
+        let is_transfer = due > 0 && due == sum(parts, |it| is_paid_out(it) && it.method == "transfer");
         Summary {
             pay_out: if is_transfer {
                 say(m.transfer_later, due)
@@ -236,8 +225,7 @@ pub async fn act(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
             _ => amounts::read(input, &order.price.currency),
         },
     };
-    let is_confirmed =
-        form.get("sure") == "1" && form.get("check").is_empty() && input == form.get("checked");
+    let is_confirmed = form.get("sure") == "1" && form.get("check").is_empty() && input == form.get("checked");
     let Some(mut request) = draft.request().filter(|_| is_confirmed) else {
         return ask(visitor, &draft, FormState::of(form), "").await;
     };
@@ -265,9 +253,7 @@ pub async fn act(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     let shown: Option<u64> = form.get("due").parse().ok();
     let done = match draft.scope {
         Scope::Credit(CreditAction::Withdraw) => "withdrawn",
-        _ if !is_later && shown.is_some_and(|due| due != sum(&parts, is_paid_out)) => {
-            "refund_changed"
-        }
+        _ if !is_later && shown.is_some_and(|due| due != sum(&parts, is_paid_out)) => "refund_changed",
         _ => "refund",
     };
     Ok(redirect(&draft.next_page(done)))
@@ -275,19 +261,11 @@ pub async fn act(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
 
 /// By the ticket's history, which every role that refunds may read.
 async fn has_entered(visitor: &Visitor, ticket: &str) -> Result<bool, Failure> {
-    let past = visitor
-        .person()?
-        .send(calls::ticket_history(ticket))
-        .await?;
+    let past = visitor.person()?.send(calls::ticket_history(ticket)).await?;
     Ok(past.history.iter().any(|entry| entry.kind == "entered"))
 }
 
-async fn ask(
-    visitor: &Visitor,
-    draft: &Draft<'_>,
-    mut input: FormState,
-    message: &'static str,
-) -> PageResult {
+async fn ask(visitor: &Visitor, draft: &Draft<'_>, mut input: FormState, message: &'static str) -> PageResult {
     let (caller, language, id) = (visitor.person()?, visitor.language, draft.id);
     if draft.scope == Scope::Tickets && draft.tickets.is_empty() {
         return Ok(redirect(&format!("/organizer/orders/{id}")));

@@ -52,7 +52,5 @@ pub async fn act(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     };
     let call = calls::office_reserve(&request).key(form.get("key"));
     let reserved = caller.send(call).await?.order_id;
-    Ok(redirect(&format!(
-        "/organizer/orders/{reserved}?done=reserved"
-    )))
+    Ok(redirect(&format!("/organizer/orders/{reserved}?done=reserved")))
 }

@@ -29,8 +29,7 @@ pub fn refunds(language: Language, orders: &RefundsAnswer, currency: &str) -> Ve
     let owed = price(language, orders.owed_amount, currency);
     let lines = [
         count(orders.refunded).map(|count| fill(o.refunded, &[&count])),
-        count(orders.refunding.saturating_sub(orders.owed))
-            .map(|count| fill(o.refunding, &[&count])),
+        count(orders.refunding.saturating_sub(orders.owed)).map(|count| fill(o.refunding, &[&count])),
         count(orders.owed)
             .filter(|_| orders.paid_amount.is_some())
             .map(|count| fill(o.refunds_owed, &[&count, &owed])),
@@ -64,22 +63,13 @@ pub async fn set_state(visitor: &Visitor, action: &str, id: &str) -> Result<(), 
     change(visitor, action, None, id).await
 }
 
-async fn change(
-    visitor: &Visitor,
-    action: &str,
-    reason: Option<String>,
-    id: &str,
-) -> Result<(), Failure> {
+async fn change(visitor: &Visitor, action: &str, reason: Option<String>, id: &str) -> Result<(), Failure> {
     let change = SaleRequest {
         action: Some(action.to_owned()),
         reason,
         ..SaleRequest::default()
     };
-    match visitor
-        .person()?
-        .send(calls::sale_change(id, &change))
-        .await
-    {
+    match visitor.person()?.send(calls::sale_change(id, &change)).await {
         // The page was old: it shows the present state now.
         Err(refusal) if !refusal.is(Code::TRANSITION_ILLEGAL) => Err(refusal.into()),
         Ok(_) | Err(_) => Ok(()),

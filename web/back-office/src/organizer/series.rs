@@ -21,9 +21,7 @@ const MORE_DATES: usize = 4;
 /// Names of the fields for dates, with some empty ones.
 pub fn fields(input: &FormState) -> Vec<String> {
     let field = |at: usize| format!("date-{at}");
-    let last = (0..DATES_MAX)
-        .rev()
-        .find(|at| !input.text(&field(*at)).is_empty());
+    let last = (0..DATES_MAX).rev().find(|at| !input.text(&field(*at)).is_empty());
     let shown = last.map_or(0, |last| last + 1) + MORE_DATES;
     (0..shown.min(DATES_MAX)).map(field).collect()
 }
@@ -36,8 +34,7 @@ pub fn empty_form(shop: &Shop, event: &EventView, nights: &[&EventSummary]) -> F
     input.set("key", shop.new_key());
     // A single event with a sale phase is a tour too. Neither its copy nor that of a past tour should share the purchase limit.
     let is_upcoming = |night: &&EventSummary| {
-        night.starts_at.as_deref().and_then(text::parse_time) > Some(shop.now())
-            && night.sale() != SaleState::Cancelled
+        night.starts_at.as_deref().and_then(text::parse_time) > Some(shop.now()) && night.sale() != SaleState::Cancelled
     };
     if nights.len() > 1 && nights.iter().any(is_upcoming) {
         input.set("night", "1");
@@ -75,8 +72,7 @@ pub async fn copy(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
     while !left.is_empty() {
         let request = SeriesRequest {
             dates: left.iter().map(|(_, at)| text::time(*at)).collect(),
-            opens_at: (input.get("copy_opens") == "same")
-                .then(|| opening(&page.event, visitor.shop.now())),
+            opens_at: (input.get("copy_opens") == "same").then(|| opening(&page.event, visitor.shop.now())),
             night_of: input.is("night", "1").then(|| id.to_owned()),
             publish: form.get("action") == "publish_copies",
             // A second click finds the same drafts and events, also with more dates or the other button.

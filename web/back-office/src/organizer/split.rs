@@ -6,9 +6,7 @@ use api_types::orders::OrderState;
 use askama::Template;
 use http::StatusCode;
 use web::shop::pages::explained;
-use web::shop::{
-    Failure, Form, Frame, PageResult, Visitor, private_html, private_html_with, redirect,
-};
+use web::shop::{Failure, Form, Frame, PageResult, Visitor, private_html, private_html_with, redirect};
 
 use super::form_state::FormState;
 use super::order_tickets::{self, TicketLine};
@@ -44,8 +42,7 @@ impl SplitPage {
         let mut chosen = order_tickets::read(visitor, &order, &event).await?;
         let seats = chosen.len();
         chosen.retain(|line| form.all("ticket").any(|id| id == line.id));
-        let is_as_seen =
-            form.get("seats") == seats.to_string() && chosen.len() == form.all("ticket").count();
+        let is_as_seen = form.get("seats") == seats.to_string() && chosen.len() == form.all("ticket").count();
         Ok(is_as_seen.then(|| Self {
             frame: visitor.frame(f.split),
             o: OrganizerTexts::of(visitor.language),
@@ -88,10 +85,7 @@ pub async fn act(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
             match visitor.person()?.send(call).await {
                 Ok(_) if sure == "paid" => return own("given"),
                 Ok(part) => {
-                    return Ok(redirect(&format!(
-                        "/organizer/orders/{}?done=split",
-                        part.order_id
-                    )));
+                    return Ok(redirect(&format!("/organizer/orders/{}?done=split", part.order_id)));
                 }
                 Err(refusal) => Some(refusal),
             }

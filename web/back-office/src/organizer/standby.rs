@@ -6,9 +6,7 @@ use askama::Template;
 use locale::format::{fill, number};
 use serde::Deserialize;
 use web::shop::format::event_time;
-use web::shop::{
-    Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, private_html, redirect,
-};
+use web::shop::{Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, private_html, redirect};
 
 use super::event::require_own;
 use super::houses::{may, of_event};
@@ -99,9 +97,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         _ => return Err(Failure::BadForm),
     }
     caller.send(calls::standby_change(&id, &change)).await?;
-    Ok(redirect(&format!(
-        "/organizer/events/{id}/standby?done=saved"
-    )))
+    Ok(redirect(&format!("/organizer/events/{id}/standby?done=saved")))
 }
 
 fn person_line(language: Language, zone: Option<&str>, person: StandbyPerson) -> PersonLine {
@@ -159,9 +155,7 @@ fn choices(language: Language, usual: &[u64], present: u64) -> Vec<Choice> {
 fn span(language: Language, minutes: u64) -> String {
     let l = StandbyListTexts::of(language);
     match minutes {
-        _ if minutes > 2_880 && minutes.is_multiple_of(1_440) => {
-            fill(l.days, &[&(minutes / 1_440).to_string()])
-        }
+        _ if minutes > 2_880 && minutes.is_multiple_of(1_440) => fill(l.days, &[&(minutes / 1_440).to_string()]),
         1.. if minutes.is_multiple_of(60) => fill(l.hours, &[&(minutes / 60).to_string()]),
         _ => fill(l.minutes, &[&minutes.to_string()]),
     }

@@ -41,10 +41,7 @@ pub async fn show(visitor: &Visitor) -> PageResult {
 }
 
 /// The file for browsers, which have a cookie instead of a token.
-pub async fn file(
-    visitor: &Visitor,
-    Params(FileQuery { format }): Params<FileQuery>,
-) -> PageResult {
+pub async fn file(visitor: &Visitor, Params(FileQuery { format }): Params<FileQuery>) -> PageResult {
     let call = calls::subscribers().query(&SubscribersQuery {
         format: Some(format),
         language: Some(visitor.language.without_region()),

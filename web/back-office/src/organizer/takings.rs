@@ -72,10 +72,7 @@ pub fn midnight(now: Timestamp, zone: &str) -> Timestamp {
 impl Line {
     fn new(language: Language, k: &'static CounterTexts, taken: Taken) -> Self {
         let amount = |amount| price(language, amount, &taken.currency);
-        let mut more = vec![fill(
-            k.payments,
-            &[&number(language, taken.payments.into())],
-        )];
+        let mut more = vec![fill(k.payments, &[&number(language, taken.payments.into())])];
         if taken.returned > 0 {
             more.push(fill(k.returned, &[&amount(taken.returned)]));
         }

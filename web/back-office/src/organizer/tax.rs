@@ -4,9 +4,7 @@ use api_types::client::calls;
 use api_types::receipts::Tax;
 use askama::Template;
 use serde_json::Value;
-use web::shop::{
-    Caller, Form, Frame, PageResult, Refusal, Visitor, invalid_form, private_html, redirect,
-};
+use web::shop::{Caller, Form, Frame, PageResult, Refusal, Visitor, invalid_form, private_html, redirect};
 
 use super::draft::text_in;
 use super::form_state::FormState;
@@ -58,11 +56,7 @@ fn ticket_types(owner: &Owner) -> Vec<String> {
         }
         Owner::House(_) => Vec::new(),
     };
-    if types.is_empty() {
-        vec![String::new()]
-    } else {
-        types
-    }
+    if types.is_empty() { vec![String::new()] } else { types }
 }
 
 fn currency(owner: &Owner) -> String {
@@ -95,11 +89,7 @@ impl TaxPage {
             input,
             version: owner.version(),
             name: owner.heading(visitor.language),
-            rates: ticket_types(owner)
-                .into_iter()
-                .enumerate()
-                .map(line)
-                .collect(),
+            rates: ticket_types(owner).into_iter().enumerate().map(line).collect(),
             currency: currency(owner),
             is_published: matches!(owner, Owner::Event(_)),
             is_house: matches!(owner, Owner::House(_)),
@@ -116,9 +106,7 @@ async fn present(caller: &Caller, owner: &Owner) -> Result<Tax, Refusal> {
     match owner {
         Owner::Draft(draft) => {
             let tax = draft.about().and_then(|about| about.get("tax"));
-            let tax = tax
-                .cloned()
-                .and_then(|tax| serde_json::from_value(tax).ok());
+            let tax = tax.cloned().and_then(|tax| serde_json::from_value(tax).ok());
             // A draft without a tax of its own is published with that of its house.
             let tax = match tax {
                 None => houses::own(&draft.publisher(caller)).await?.tax,
@@ -146,9 +134,7 @@ pub async fn change(visitor: &Visitor, form: Form, owner: Owner) -> PageResult {
     let back = owner.after_saving(&page.back, &page.frame);
     let caller = visitor.person()?;
     let publisher = match &owner {
-        Owner::Draft(draft) if page.is_answer && !tax.rates.is_empty() => {
-            Some(draft.publisher(caller))
-        }
+        Owner::Draft(draft) if page.is_answer && !tax.rates.is_empty() => Some(draft.publisher(caller)),
         _ => None,
     };
     let version = form.expected_version();

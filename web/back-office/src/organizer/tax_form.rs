@@ -128,9 +128,7 @@ pub fn read(t: &TaxTexts, input: &mut FormState, types: usize, currency: &str) -
         input.refuse("rate-0", t.bad_rate);
     }
     let first = first.unwrap_or_default();
-    let others: Vec<Option<TaxRate>> = (1..types)
-        .map(|at| read_rate(t, input, &at.to_string()))
-        .collect();
+    let others: Vec<Option<TaxRate>> = (1..types).map(|at| read_rate(t, input, &at.to_string())).collect();
     let mut rates = vec![first.clone()];
     if others.iter().any(Option::is_some) {
         let others = others.into_iter();

@@ -14,9 +14,7 @@ use super::owner::{Detail, Owner};
 
 /// Whether publishing has to wait for an answer. `event` is what the draft would become.
 pub async fn is_open(caller: &Caller, draft: &Draft, event: &EventView) -> Result<bool, Refusal> {
-    let rates = draft
-        .about()
-        .and_then(|it| it.get("tax")?.get("rates")?.as_array());
+    let rates = draft.about().and_then(|it| it.get("tax")?.get("rates")?.as_array());
     if rates.is_some_and(|rates| !rates.is_empty()) || !has_price(event) {
         return Ok(false);
     }
@@ -25,19 +23,12 @@ pub async fn is_open(caller: &Caller, draft: &Draft, event: &EventView) -> Resul
 
 /// Whether a change that gives a free event its first price has to wait for an answer. The house's own rate is no answer here, because
 /// it does not reach published events.
-pub async fn is_open_for_change(
-    caller: &Caller,
-    event: &EventView,
-    change: &ChangeRequest,
-) -> Result<bool, Refusal> {
+pub async fn is_open_for_change(caller: &Caller, event: &EventView, change: &ChangeRequest) -> Result<bool, Refusal> {
     if has_price(event) || !sets_price(change) {
         return Ok(false);
     }
     let tax: Tax = caller.send(calls::event_tax(&event.event_id)).await?;
-    Ok(tax.rates.is_empty()
-        && !houses::of_event(caller, &event.event_id)
-            .await?
-            .declines_tax)
+    Ok(tax.rates.is_empty() && !houses::of_event(caller, &event.event_id).await?.declines_tax)
 }
 
 fn has_price(event: &EventView) -> bool {

@@ -8,9 +8,7 @@ use ledger::limits::TICKET_TYPES_MAX;
 use locale::format::{fill, ticket_price};
 use serde::Deserialize;
 use web::shop::categories::zones;
-use web::shop::{
-    Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html,
-};
+use web::shop::{Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html};
 
 use super::all_dates::{Change, DateChoice, is_all, is_changeable};
 use super::form_state::FormState;
@@ -67,10 +65,7 @@ struct PriceField {
 /// The name of each category with its first section, the best one first. Without a hall plan, each section is a category. Areas are
 /// left out, because they list their own prices.
 fn categories(event: &EventView) -> Vec<(&String, &SectionView)> {
-    let sections = zones(event)
-        .into_values()
-        .flatten()
-        .filter(|it| it.area.is_none());
+    let sections = zones(event).into_values().flatten().filter(|it| it.area.is_none());
     let named = sections.map(|it| (it.category_name.as_ref().unwrap_or(&it.name), it));
     let mut seen = BTreeSet::new();
     named.filter(|(name, _)| seen.insert(*name)).collect()
@@ -81,9 +76,7 @@ fn prices(event: &EventView, number: usize) -> impl Iterator<Item = (String, Amo
     let kind = event.ticket_types.get(number);
     categories(event)
         .into_iter()
-        .filter(move |(_, section)| {
-            kind.is_none_or(|it| !section.excluded_types.contains(&it.name))
-        })
+        .filter(move |(_, section)| kind.is_none_or(|it| !section.excluded_types.contains(&it.name)))
         .filter_map(move |(name, section)| {
             let mut prices = std::iter::once(&section.price).chain(&section.type_prices);
             Some((name.clone(), Amount(*prices.nth(number)?)))
@@ -96,11 +89,7 @@ fn area_prices(event: &EventView, number: usize) -> impl Iterator<Item = (String
     tickets.filter_map(move |area| {
         let price = area.tiers.iter().find_map(|tier| match number {
             0 => Some(tier.price),
-            _ => Some(
-                tier.type_prices
-                    .get(&event.ticket_types.get(number)?.name)?
-                    .0,
-            ),
+            _ => Some(tier.type_prices.get(&event.ticket_types.get(number)?.name)?.0),
         });
         Some((area.name.clone(), Amount(price?)))
     })
@@ -137,17 +126,10 @@ pub fn present(event: &EventView) -> Vec<TicketTypeChange> {
 }
 
 pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
-    Ok(private_html(
-        &TicketTypesPage::read(visitor, &id, query.edit).await?,
-    ))
+    Ok(private_html(&TicketTypesPage::read(visitor, &id, query.edit).await?))
 }
 
-pub async fn act(
-    visitor: &Visitor,
-    form: Form,
-    Id(id): Id,
-    Params(query): Params<PageQuery>,
-) -> PageResult {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
     let mut page = TicketTypesPage::read(visitor, &id, query.edit).await?;
 
     let ticket_types = match (form.get("retire"), form.get("resume")) {
@@ -176,11 +158,7 @@ pub async fn act(
     Ok(change.apply(visitor, &id, &back).await?)
 }
 
-fn set_retired(
-    event: &EventView,
-    number: &str,
-    is_retired: bool,
-) -> Result<TicketTypeChange, Failure> {
+fn set_retired(event: &EventView, number: &str, is_retired: bool) -> Result<TicketTypeChange, Failure> {
     let number = number.parse().map_err(|_| Failure::BadForm)?;
     Ok(TicketTypeChange {
         retired: Some(is_retired),
@@ -193,22 +171,14 @@ impl TicketTypesPage {
         let (event, _) = event_to_change(visitor, id).await?;
         let language = visitor.language;
         let (o, y) = (OrganizerTexts::of(language), TicketTypeTexts::of(language));
-        let priced = |(name, price): (String, Amount)| {
-            format!(
-                "{name}: {}",
-                ticket_price(language, price.0, &event.currency)
-            )
-        };
+        let priced =
+            |(name, price): (String, Amount)| format!("{name}: {}", ticket_price(language, price.0, &event.currency));
         let types = event.ticket_types.iter().enumerate();
         let lines = types
             .map(|(number, known)| TypeLine {
                 name: known.name.clone(),
-                prices: Vec::from_iter(
-                    prices(&event, number)
-                        .chain(area_prices(&event, number))
-                        .map(priced),
-                )
-                .join("; "),
+                prices: Vec::from_iter(prices(&event, number).chain(area_prices(&event, number)).map(priced))
+                    .join("; "),
                 needs_adult: known.needs_adult,
                 is_retired: known.retired,
                 question: fill(y.retire_sure, &[&known.name]),
@@ -230,14 +200,7 @@ impl TicketTypesPage {
         let edited = edited.filter(|it| (1..event.ticket_types.len()).contains(it));
         if let Some(number) = edited {
             let known = &present(&event)[number];
-            input.set(
-                "adult",
-                if known.needs_adult == Some(true) {
-                    "1"
-                } else {
-                    ""
-                },
-            );
+            input.set("adult", if known.needs_adult == Some(true) { "1" } else { "" });
             for it in &prices {
                 match known.prices.get(&it.category) {
                     Some(price) => input.set(&it.field, amounts::write(price.0, &event.currency)),
@@ -281,8 +244,8 @@ impl TicketTypesPage {
     /// Asks before any buyer can take a priced ticket for nothing.
     fn confirm_free_type(&mut self) {
         let entered = self.read_prices();
-        let is_free = prices(&self.event, 0)
-            .any(|(category, full)| full.0 > 0 && entered.get(&category) == Some(&Amount(0)));
+        let is_free =
+            prices(&self.event, 0).any(|(category, full)| full.0 > 0 && entered.get(&category) == Some(&Amount(0)));
         let is_companion = match self.edited {
             Some(number) => self.event.ticket_types[number].companion,
             None => self.input.is("companion", "1"),
@@ -300,8 +263,7 @@ impl TicketTypesPage {
         let only_for = is_elsewhere.then(|| prices.keys().cloned().collect());
         prices.retain(|category, price| known.prices.get(category) != Some(&*price));
         TicketTypeChange {
-            needs_adult: Some(self.input.is("adult", "1"))
-                .filter(|it| Some(*it) != known.needs_adult),
+            needs_adult: Some(self.input.is("adult", "1")).filter(|it| Some(*it) != known.needs_adult),
             only_for,
             prices,
             ..select(&self.event, number)

@@ -27,10 +27,7 @@ pub fn show(input: &mut FormState, column: usize, kind: &Map<String, Value>, lin
         return;
     };
     for (line, names) in lines.iter().enumerate() {
-        if !names
-            .iter()
-            .any(|name| only_for.iter().any(|it| it == name))
-        {
+        if !names.iter().any(|name| only_for.iter().any(|it| it == name)) {
             input.set(&excluded_field(line, column), "1");
             input.set(&format!("price-{line}-{column}"), "");
         }
@@ -42,9 +39,7 @@ pub fn read(input: &FormState, column: usize, kind: &mut Value, lines: &[(usize,
     if column > 0 && input.is(&adult_field(column), "1") {
         kind["needs_adult"] = json!(true);
     }
-    let sold = lines
-        .iter()
-        .filter(|(line, _)| !is_excluded(input, *line, column));
+    let sold = lines.iter().filter(|(line, _)| !is_excluded(input, *line, column));
     let sold: Vec<&String> = sold.map(|(_, name)| name).collect();
     if sold.len() < lines.len() {
         kind["only_for"] = json!(sold);

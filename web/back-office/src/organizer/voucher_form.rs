@@ -41,9 +41,7 @@ impl KeptRow {
             }
         }
         let row = |((at, row), seats): ((usize, u16), Vec<String>)| {
-            let place = seats
-                .first()
-                .and_then(|id| places::of_seat(shop, event, id));
+            let place = seats.first().and_then(|id| places::of_seat(shop, event, id));
             let label = match place {
                 Some(place) => format!("{} {}", place.block, place.row_label),
                 None => format!("{} {row}", map.sections[at].name),
@@ -66,12 +64,7 @@ pub fn seats(rows: &[KeptRow], chosen: &[String]) -> Vec<String> {
 }
 
 /// The request for a new voucher, without its places. Errors are noted at their fields.
-pub fn read(
-    o: &OrganizerTexts,
-    v: &VoucherTexts,
-    input: &mut FormState,
-    event: &EventView,
-) -> VoucherRequest {
+pub fn read(o: &OrganizerTexts, v: &VoucherTexts, input: &mut FormState, event: &EventView) -> VoucherRequest {
     let mut request = VoucherRequest::default();
     let name = input.text("name").to_owned();
     if input.get("codes") == "single" {
@@ -91,16 +84,11 @@ pub fn read(
         request.code = Some(code);
     }
     request.discount = discount(v, input, &event.currency);
-    request.tickets =
-        count(o, input, "tickets", TICKETS_MAX).and_then(|count| count.try_into().ok());
-    request.tickets_each =
-        count(o, input, "each", EACH_MAX).and_then(|count| count.try_into().ok());
+    request.tickets = count(o, input, "tickets", TICKETS_MAX).and_then(|count| count.try_into().ok());
+    request.tickets_each = count(o, input, "each", EACH_MAX).and_then(|count| count.try_into().ok());
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
     let zone = TimeZone::get(zone).unwrap_or(TimeZone::UTC);
-    for (field, member) in [
-        ("from", &mut request.opens_at),
-        ("until", &mut request.ends_at),
-    ] {
+    for (field, member) in [("from", &mut request.opens_at), ("until", &mut request.ends_at)] {
         let given = input.text(field);
         match from_field(given, &zone) {
             Some(at) => *member = Some(text::time(at)),

@@ -14,8 +14,8 @@ use spreadsheets::{Cell, Column, Kind, WorkbookError, Writer};
 use web::shop::format::{discount_words, event_time};
 use web::shop::own_path::encode;
 use web::shop::{
-    Done, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Shop, Visitor,
-    invalid_form, private_html, redirect,
+    Done, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Shop, Visitor, invalid_form, private_html,
+    redirect,
 };
 
 use super::all_dates::{Change, DateChoice, is_all};
@@ -87,10 +87,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
             continue;
         };
         let (ends_at, back) = match button {
-            "end" => (
-                Some(text::time(visitor.shop.now())),
-                format!("{own}?done=ended"),
-            ),
+            "end" => (Some(text::time(visitor.shop.now())), format!("{own}?done=ended")),
             "resume" if page.goes_on_until.is_empty() => return Ok(redirect(&own)),
             "resume" => (Some(page.goes_on_until), own),
             _ => (None, own),
@@ -128,11 +125,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
 }
 
 /// The field that a refusal is about, and the reason.
-fn explain(
-    o: &OrganizerTexts,
-    v: &VoucherTexts,
-    refusal: &Refusal,
-) -> Option<(&'static str, &'static str)> {
+fn explain(o: &OrganizerTexts, v: &VoucherTexts, refusal: &Refusal) -> Option<(&'static str, &'static str)> {
     Some(match (refusal.code(), refusal.text("field")) {
         (Some(Code::VOUCHERS_MAX), _) => ("code", v.too_many),
         (_, Some("code")) => ("code", v.code_taken),
@@ -222,11 +215,7 @@ impl VouchersPage {
 fn sale_end(shop: &Shop, event: &EventView) -> String {
     let about = &event.about;
     let last_day = event.days.last().map(|day| &day.ends_at);
-    let end = about
-        .sale_ends_at
-        .as_ref()
-        .or(last_day)
-        .or(about.starts_at.as_ref());
+    let end = about.sale_ends_at.as_ref().or(last_day).or(about.starts_at.as_ref());
     let is_ahead = |at: &&String| text::parse_time(at).is_some_and(|at| at > shop.now());
     end.filter(is_ahead).cloned().unwrap_or_default()
 }
@@ -262,12 +251,7 @@ impl Line {
         if !voucher.seats.is_empty() {
             gives.push(fill(v.opens, &[&count(voucher.seats.len() as u64)]));
         }
-        gives.extend(
-            voucher
-                .opens_at
-                .iter()
-                .map(|at| fill(v.early, &[&time(at)])),
-        );
+        gives.extend(voucher.opens_at.iter().map(|at| fill(v.early, &[&time(at)])));
         match &voucher.ends_at {
             Some(_) if is_over => gives.push(v.ended.to_owned()),
             Some(at) => gives.push(fill(v.ends, &[&time(at)])),
@@ -298,11 +282,7 @@ impl Line {
             } else {
                 String::new()
             },
-            share: if is_limited {
-                used * 1_000 / tickets.max(1)
-            } else {
-                0
-            },
+            share: if is_limited { used * 1_000 / tickets.max(1) } else { 0 },
             has_list: voucher.code.is_none(),
             link: link.unwrap_or_default(),
             title: voucher.code.unwrap_or(voucher.name),

@@ -44,20 +44,11 @@ struct Entry {
 }
 
 /// `shown` is the field that describes `stored`, so that saving again applies the chosen values.
-pub fn page(
-    visitor: &Visitor,
-    stored: &EditForm,
-    merged: Merged,
-    shown: (&str, String),
-) -> Response {
+pub fn page(visitor: &Visitor, stored: &EditForm, merged: Merged, shown: (&str, String)) -> Response {
     let (e, mut values) = (EditTexts::of(visitor.language), merged.values);
     let choice = |Conflict { name, is_removed }| {
         let control = control(stored, &name);
-        let own = entry(
-            visitor.language,
-            control,
-            first(values.remove(&name).as_ref()),
-        );
+        let own = entry(visitor.language, control, first(values.remove(&name).as_ref()));
         let mut other = entry(visitor.language, control, first(stored.values.get(&name)));
         if is_removed {
             e.removed.clone_into(&mut other.text);

@@ -28,9 +28,7 @@ struct Row {
 impl Row {
     /// Names of the fields that the user has changed.
     fn edited(&self) -> BTreeSet<&String> {
-        let differs = |name: &&String| {
-            digests::of_field(self.values.get(*name)).as_ref() != self.shown.get(*name)
-        };
+        let differs = |name: &&String| digests::of_field(self.values.get(*name)).as_ref() != self.shown.get(*name);
         let names = self.shown.keys().chain(self.values.keys());
         names.filter(differs).collect()
     }
@@ -98,23 +96,14 @@ impl<'a> List<'a> {
 
     /// Gives the rows in `shown` and `values` the numbers that they have in `stored`, whose digests are `present`. New rows follow the
     /// stored ones. So does a row that was edited here and removed there: the result has the names of its edited fields.
-    pub fn align(
-        &self,
-        shown: &mut Digests,
-        values: &mut Values,
-        stored: &EditForm,
-        present: &Digests,
-    ) -> Vec<String> {
+    pub fn align(&self, shown: &mut Digests, values: &mut Values, stored: &EditForm, present: &Digests) -> Vec<String> {
         let (shown_ids, mut unmatched) = (self.ids(shown), self.ids(present));
         if shown_ids == unmatched {
             return Vec::new();
         }
         let offered = stored.controls.keys().filter_map(|it| self.number(it));
         let first_row = offered.map(|(row, _)| row).min().unwrap_or_default();
-        let mut next = unmatched
-            .keys()
-            .next_back()
-            .map_or(first_row, |last| last + 1);
+        let mut next = unmatched.keys().next_back().map_or(first_row, |last| last + 1);
         let mut targets = BTreeMap::new();
         for (row, id) in &shown_ids {
             if let Some((&target, _)) = unmatched.iter().find(|(_, it)| *it == id) {
@@ -123,8 +112,7 @@ impl<'a> List<'a> {
             }
         }
         for row in shown_ids.keys() {
-            let is_editable =
-                stored.kind(&self.id.replace('#', &row.to_string())) == Some(Kind::Text);
+            let is_editable = stored.kind(&self.id.replace('#', &row.to_string())) == Some(Kind::Text);
             if is_editable && !targets.contains_key(row) && unmatched.remove(row).is_some() {
                 targets.insert(*row, *row);
             }

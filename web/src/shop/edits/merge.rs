@@ -24,11 +24,7 @@ pub struct Conflict {
 pub const UNDECIDED: &str = "undecided";
 
 /// The differing fields of the groups that both sides have changed.
-fn contested<'a>(
-    shown: &Digests,
-    values: &Values,
-    stored: &'a EditForm,
-) -> impl Iterator<Item = &'a str> {
+fn contested<'a>(shown: &Digests, values: &Values, stored: &'a EditForm) -> impl Iterator<Item = &'a str> {
     stored.groups.split(';').flat_map(move |group| {
         let differs = |name: &&str| {
             let (own, theirs) = (values.get(*name), stored.values.get(*name));
@@ -53,10 +49,7 @@ pub fn merge(mut shown: Digests, mut values: Values, stored: &EditForm) -> Merge
     let mut conflicts = Vec::new();
     for list in List::all(&stored.lists) {
         let removed = list.align(&mut shown, &mut values, stored, &present);
-        conflicts.extend(removed.into_iter().map(|name| Conflict {
-            name,
-            is_removed: true,
-        }));
+        conflicts.extend(removed.into_iter().map(|name| Conflict { name, is_removed: true }));
     }
     let contested = Vec::from_iter(contested(&shown, &values, stored));
     conflicts.extend(contested.iter().map(|name| Conflict {
@@ -78,9 +71,7 @@ pub fn merge(mut shown: Digests, mut values: Values, stored: &EditForm) -> Merge
             }
             // Each checkbox is a field of its own, and two changes of it agree.
             Some(Kind::Checkbox) => {
-                let was_ticked = |it: &String| {
-                    before.is_some_and(|ticked| ticked.contains(&digests::of_value(it)))
-                };
+                let was_ticked = |it: &String| before.is_some_and(|ticked| ticked.contains(&digests::of_value(it)));
                 let theirs = theirs.map_or(&[][..], Vec::as_slice);
                 let ticked = values.entry(name.clone()).or_default();
                 ticked.retain(|it| theirs.contains(it) == was_ticked(it));

@@ -63,8 +63,7 @@ pub(super) fn endpoints(show: Endpoint, save: Endpoint) -> (Endpoint, Endpoint) 
         let response = page(request);
         Box::pin(async move { with_shown(response.await?, None).await })
     });
-    let post: Endpoint =
-        Arc::new(move |request| Box::pin(submit(show.clone(), save.clone(), request)));
+    let post: Endpoint = Arc::new(move |request| Box::pin(submit(show.clone(), save.clone(), request)));
     (get, post)
 }
 

@@ -79,12 +79,7 @@ pub fn event_in(path: &str) -> Option<(EventId, &str)> {
 
 impl Navigation {
     /// `path` has no query.
-    pub fn new(
-        context: &SaleContext,
-        workspace: &Workspace,
-        language: Language,
-        path: &str,
-    ) -> Self {
+    pub fn new(context: &SaleContext, workspace: &Workspace, language: Language, path: &str) -> Self {
         let n = NavigationTexts::of(language);
         let in_house = |task: &Task| workspace.house.may.iter().any(|it| it == task.name());
         let house = Scope {
@@ -152,10 +147,7 @@ impl Navigation {
 
     /// The sentence of the strip of test mode, and the label of the link that admins get.
     pub fn test_notice(&self) -> (&'static str, Option<&'static str>) {
-        (
-            self.n.test_mode,
-            self.may(Task::House.name()).then_some(self.n.go_live),
-        )
+        (self.n.test_mode, self.may(Task::House.name()).then_some(self.n.go_live))
     }
 
     pub fn may(&self, task: &str) -> bool {
@@ -165,17 +157,8 @@ impl Navigation {
 
 impl Heading {
     /// With a `tour`, the heading stands for all of its nights.
-    fn of(
-        context: &SaleContext,
-        language: Language,
-        event: &CurrentEvent,
-        tour: Option<&CurrentTour>,
-    ) -> Self {
-        let (n, id, zone) = (
-            NavigationTexts::of(language),
-            text::id(event.id.0),
-            &*event.time_zone,
-        );
+    fn of(context: &SaleContext, language: Language, event: &CurrentEvent, tour: Option<&CurrentTour>) -> Self {
+        let (n, id, zone) = (NavigationTexts::of(language), text::id(event.id.0), &*event.time_zone);
         let when = match (tour, event.starts_at, event.last_day_at) {
             (Some(tour), ..) => {
                 let nights = fill(n.tour, &[&tour.nights.to_string()]);
@@ -207,10 +190,7 @@ impl Heading {
 
 /// `Fri 4 Jun to Sat 19 Jun 2027`. Each time comes with the name of its zone.
 fn period(language: Language, first: (Timestamp, &str), last: (Timestamp, &str)) -> String {
-    let (first, last) = (
-        LocalTime::new(first.0, first.1),
-        LocalTime::new(last.0, last.1),
-    );
+    let (first, last) = (LocalTime::new(first.0, first.1), LocalTime::new(last.0, last.1));
     let end = last.short_date(language, i16::MIN);
     if first.civil_date() == last.civil_date() {
         end

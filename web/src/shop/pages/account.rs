@@ -13,8 +13,8 @@ use serde_json::json;
 
 use crate::shop::visitor::session::{self, Session, SitePart};
 use crate::shop::{
-    Caller, Done, Failure, Form, Frame, Language, PageResult, Params, Refusal, Visitor, download,
-    invalid_form, private_html, redirect,
+    Caller, Done, Failure, Form, Frame, Language, PageResult, Params, Refusal, Visitor, download, invalid_form,
+    private_html, redirect,
 };
 use crate::texts::{AccountTexts, ConsentTexts, PageTexts};
 
@@ -75,20 +75,9 @@ async fn page(visitor: &Visitor) -> Result<AccountPage, Failure> {
     let consents = caller.send(calls::me_news_consents()).await?.consents;
     let given = |view| GivenConsent::of(visitor.language, view);
     let title = PageTexts::of(visitor.language).account;
-    let operator = visitor
-        .shop
-        .state
-        .config
-        .shop
-        .public_url
-        .as_deref()
-        .unwrap_or_default();
+    let operator = visitor.shop.state.config.shop.public_url.as_deref().unwrap_or_default();
     Ok(AccountPage {
-        elsewhere: visitor
-            .shop
-            .domain
-            .as_ref()
-            .map(|_| format!("{operator}/account")),
+        elsewhere: visitor.shop.domain.as_ref().map(|_| format!("{operator}/account")),
         frame: visitor.frame(title).with_script("passkeys.js"),
         a: AccountTexts::of(visitor.language),
         c: ConsentTexts::of(visitor.language),
@@ -180,11 +169,7 @@ pub async fn sign_out(caller: &Caller) -> Result<(), Refusal> {
 }
 
 /// Ends the session of a part of the site to which the page does not belong. After signing out, other people may use this browser.
-pub async fn end_other(
-    visitor: &Visitor,
-    headers: &HeaderMap,
-    site_part: SitePart,
-) -> Result<(), Failure> {
+pub async fn end_other(visitor: &Visitor, headers: &HeaderMap, site_part: SitePart) -> Result<(), Failure> {
     let (cookies, now) = (visitor.shop.cookies(), visitor.shop.now());
     let other = session::read(cookies, visitor.caller(), headers, now, site_part);
     if let (Session::SignedIn { token }, _) = other.await {

@@ -8,9 +8,7 @@ use catalogue::text;
 use ledger::Timestamp;
 use locale::Message;
 
-use super::phases::{
-    button, has_passed, is_closed_ballot, room_path, short_time, this_year, venue_time,
-};
+use super::phases::{button, has_passed, is_closed_ballot, room_path, short_time, this_year, venue_time};
 use super::room::Room;
 use super::tour::nights::upcoming;
 use super::tour::sale::Sale;
@@ -79,15 +77,13 @@ impl BallotResult {
             (QueueState::Closed, Some(own)) if own > ballot.winners.into() => {
                 Some(result.with_next_sale(visitor, room, tour))
             }
-            (QueueState::Waiting, Some(_)) if !has_passed(&phase.opens_at, visitor.shop.now()) => {
-                Some(Self {
-                    until: text::parse_time(&phase.opens_at),
-                    next: Some(NextSale::at(visitor, room, r.come_back, &phase.opens_at)),
-                    steps: steps(visitor, room, tour, phase).await,
-                    button: (format!("/e/{}/opening.ics", room.id), r.opening_to_calendar),
-                    ..result
-                })
-            }
+            (QueueState::Waiting, Some(_)) if !has_passed(&phase.opens_at, visitor.shop.now()) => Some(Self {
+                until: text::parse_time(&phase.opens_at),
+                next: Some(NextSale::at(visitor, room, r.come_back, &phase.opens_at)),
+                steps: steps(visitor, room, tour, phase).await,
+                button: (format!("/e/{}/opening.ics", room.id), r.opening_to_calendar),
+                ..result
+            }),
             _ => None,
         }
     }
@@ -164,12 +160,7 @@ async fn steps(visitor: &Visitor, room: &Room, tour: &TourView, phase: &PhaseVie
         link: (nights > 1).then(|| {
             let (before, after) = r.for_any_night.around();
             let count = fill(r.nights, &[&nights.to_string()]);
-            [
-                before,
-                format!("{}#nights", room.event_path()),
-                count,
-                after,
-            ]
+            [before, format!("{}#nights", room.event_path()), count, after]
         }),
         note: r.no_seats_kept.to_owned(),
     };

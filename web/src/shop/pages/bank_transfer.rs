@@ -31,12 +31,7 @@ pub struct TransferChoice {
 }
 
 impl TransferChoice {
-    pub fn of(
-        language: Language,
-        order: &OrderView,
-        event: &EventView,
-        query: &OrderQuery,
-    ) -> Self {
+    pub fn of(language: Language, order: &OrderView, event: &EventView, query: &OrderQuery) -> Self {
         let b = BankTransferTexts::of(language);
         let until = order.bank_transfer_until.as_deref();
         let until = until.and_then(text::parse_time);
@@ -133,10 +128,7 @@ pub async fn page(
     query: &OrderQuery,
 ) -> PageResult {
     let (language, path) = (visitor.language, format!("/o/{}", order.order_id));
-    let (b, zone) = (
-        BankTransferTexts::of(language),
-        event.about.time_zone.as_deref(),
-    );
+    let (b, zone) = (BankTransferTexts::of(language), event.about.time_zone.as_deref());
     let receipts = receipts::lines(visitor.person()?, language, zone, &order.order_id, &path);
     let qr_text = transfer.qr_text.as_deref();
     let receipts = receipts.await?;

@@ -64,12 +64,7 @@ pub fn is_demanded(refusal: &Refusal) -> bool {
     refusal.is_any(&[Code::CHALLENGE_REQUIRED, Code::CHALLENGE_INVALID])
 }
 
-pub fn page(
-    visitor: &Visitor,
-    refusal: &Refusal,
-    why: Why,
-    fields: &[(&'static str, &str)],
-) -> Response {
+pub fn page(visitor: &Visitor, refusal: &Refusal, why: Why, fields: &[(&'static str, &str)]) -> Response {
     let challenge = refusal.members.get("challenge").cloned();
     let challenge = challenge.unwrap_or_default();
     let wait_until = refusal.members.get("wait_until").and_then(Value::as_str);

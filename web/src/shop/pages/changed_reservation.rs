@@ -24,8 +24,7 @@ pub async fn redirection(caller: &Caller, id: &str, is_expired: bool) -> Option<
 }
 
 async fn successor(caller: &Caller, id: &str, is_expired: bool) -> Result<Option<String>, Refusal> {
-    let is_target =
-        |state| state != OrderState::Cancelled && !(is_expired && state == OrderState::Expired);
+    let is_target = |state| state != OrderState::Cancelled && !(is_expired && state == OrderState::Expired);
     let number = |id: &str| text::parse_order(id).map(order_name);
     let call = calls::orders_list().query(&LONGEST_PAGE);
     let mut orders = caller.send(call).await?.orders;

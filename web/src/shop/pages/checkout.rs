@@ -35,8 +35,8 @@ use crate::shop::texts::{ProblemText, fill, problem_text};
 use crate::shop::visitor::ProviderOrigins;
 use crate::shop::{Frame, Language, PageResult, Shop, Visitor, payment_module, private_html};
 use crate::texts::{
-    AccountTexts, CodeTexts, CreditTexts, DonationTexts, PageTexts, ProductTexts, ReceiptTexts,
-    ResellTexts, TicketStateTexts,
+    AccountTexts, CodeTexts, CreditTexts, DonationTexts, PageTexts, ProductTexts, ReceiptTexts, ResellTexts,
+    TicketStateTexts,
 };
 
 /// A payment method of the sandbox provider.
@@ -146,12 +146,7 @@ struct CodeField {
 }
 
 impl CodeField {
-    fn of(
-        language: Language,
-        order: &OrderView,
-        event: &EventView,
-        query: &OrderQuery,
-    ) -> Option<Self> {
+    fn of(language: Language, order: &OrderView, event: &EventView, query: &OrderQuery) -> Option<Self> {
         let c = CodeTexts::of(language);
         let mut field = Self {
             c,
@@ -320,10 +315,8 @@ pub async fn checkout(
     let mut holders = holders.filter(|it| !it.groups.is_empty());
     let tickets = single_tickets(order, answers.as_ref().map_or(&[], |it| &it.tickets));
     // The box office's reservations and the offers of the waiting list cannot be changed on the festival's page.
-    let has_cards = is_festival(event)
-        && offered.is_none()
-        && !order.reserved_by_office
-        && (is_fixed || !time.is_long());
+    let has_cards =
+        is_festival(event) && offered.is_none() && !order.reserved_by_office && (is_fixed || !time.is_long());
     let cards = has_cards.then(|| cards(language, event, &tickets, holders.as_mut()));
     let credit = CreditChoice::of(visitor, order, event).await?;
     let unpaid = unpaid::others(visitor, order).await;
@@ -405,11 +398,7 @@ pub async fn checkout(
             _ => None,
         },
         declined: was_declined.then(|| {
-            let more = if is_donation {
-                d.declined_more
-            } else {
-                t.declined_more
-            };
+            let more = if is_donation { d.declined_more } else { t.declined_more };
             format!("{more} {}", if is_last { t.last_attempt } else { "" })
         }),
         key: shop.new_key(),
@@ -495,12 +484,7 @@ fn terms(frame: &Frame, event: &EventView, seller: &str) -> Option<(String, Stri
 }
 
 /// How the order can be paid with the provider's form.
-fn offer(
-    shop: &Shop,
-    gateway: &dyn PaymentGateway,
-    order: &OrderView,
-    event: &EventView,
-) -> Result<Offer, NotPayable> {
+fn offer(shop: &Shop, gateway: &dyn PaymentGateway, order: &OrderView, event: &EventView) -> Result<Offer, NotPayable> {
     if order.price.amount == 0 {
         return Ok(Offer::default());
     }
@@ -518,10 +502,7 @@ fn not_payable(language: Language, order: &OrderView, why: NotPayable) -> Proble
     match why {
         NotPayable::BelowMinimum { minimum } => {
             let minimum = price(language, minimum.0, &order.price.currency);
-            ProblemText::new(
-                text.title,
-                fill(PageTexts::of(language).below_minimum, &[&minimum]),
-            )
+            ProblemText::new(text.title, fill(PageTexts::of(language).below_minimum, &[&minimum]))
         }
         NotPayable::Unsupported => text,
         NotPayable::NoProvider => {

@@ -24,12 +24,7 @@ pub struct Card {
 }
 
 /// Moves the fields of the single `tickets` from `holders` into their cards. Equal tickets without questions share a card.
-pub fn cards(
-    language: Language,
-    event: &EventView,
-    tickets: &[SeatView],
-    holders: Option<&mut Holders>,
-) -> Vec<Card> {
+pub fn cards(language: Language, event: &EventView, tickets: &[SeatView], holders: Option<&mut Holders>) -> Vec<Card> {
     let (t, h) = (PageTexts::of(language), HolderTexts::of(language));
     let mut own = holders.map_or(Vec::new(), |it| {
         Vec::from_iter(it.groups.extract_if(.., |group| group.ticket.is_some()))
@@ -41,9 +36,7 @@ pub fn cards(
         admissions += usize::from(!ticket.is_extra());
         let group = own.iter_mut().find(|it| it.ticket == Some(at));
         let fields = group.map_or(Vec::new(), |it| std::mem::take(&mut it.fields));
-        let mut equal = lines
-            .iter()
-            .map(|it| it.3.is_empty() && is_equal(it.0, ticket));
+        let mut equal = lines.iter().map(|it| it.3.is_empty() && is_equal(it.0, ticket));
         match equal.position(|it| it).filter(|_| fields.is_empty()) {
             Some(known) => lines[known].2 += 1,
             None => lines.push((ticket, admissions, 1, fields)),

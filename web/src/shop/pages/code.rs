@@ -18,9 +18,7 @@ use serde::Deserialize;
 use super::current_order::{self, CurrentOrder};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{discount_words, event_time};
-use crate::shop::{
-    Frame, Id, Language, PageResult, Params, Refusal, Shop, Visitor, invalid_form, private_html,
-};
+use crate::shop::{Frame, Id, Language, PageResult, Params, Refusal, Shop, Visitor, invalid_form, private_html};
 use crate::texts::{CodeTexts, PageTexts};
 
 const LIFETIME_S: u64 = 30 * 86_400;
@@ -71,9 +69,7 @@ pub fn is_about_code(refusal: &Refusal) -> bool {
 
 impl Offer {
     async fn ask(visitor: &Visitor, event: &str, code: &str) -> Result<Self, Refusal> {
-        let query = OfferQuery {
-            code: code.to_owned(),
-        };
+        let query = OfferQuery { code: code.to_owned() };
         let call = calls::voucher_show(event).query(&query);
         Ok(Self {
             terms: visitor.caller().send(call).await?,
@@ -85,17 +81,8 @@ impl Offer {
     ///
     /// # Errors
     /// The API does not answer.
-    pub async fn known(
-        visitor: &Visitor,
-        headers: &HeaderMap,
-        event: &str,
-    ) -> Result<Option<Self>, Refusal> {
-        Self::valid(
-            visitor,
-            event,
-            read(&visitor.shop, headers, event).as_deref(),
-        )
-        .await
+    pub async fn known(visitor: &Visitor, headers: &HeaderMap, event: &str) -> Result<Option<Self>, Refusal> {
+        Self::valid(visitor, event, read(&visitor.shop, headers, event).as_deref()).await
     }
 
     /// The code that an order uses, if it still counts.
@@ -134,11 +121,7 @@ impl Offer {
         Ok(offer.filter(|it| held.is_some() || !it.is_used_up(None)))
     }
 
-    async fn valid(
-        visitor: &Visitor,
-        event: &str,
-        code: Option<&str>,
-    ) -> Result<Option<Self>, Refusal> {
+    async fn valid(visitor: &Visitor, event: &str, code: Option<&str>) -> Result<Option<Self>, Refusal> {
         let Some(code) = code else {
             return Ok(None);
         };
@@ -197,13 +180,8 @@ impl Offer {
         let categories = &self.terms.categories;
         for section in &mut event.sections {
             let area = section.area.as_ref().map(|it| &it.name);
-            let category = area
-                .or(section.category_name.as_ref())
-                .unwrap_or(&section.name);
-            let is_extra = event
-                .areas
-                .iter()
-                .any(|it| Some(&it.name) == area && it.is_extra());
+            let category = area.or(section.category_name.as_ref()).unwrap_or(&section.name);
+            let is_extra = event.areas.iter().any(|it| Some(&it.name) == area && it.is_extra());
             if categories.is_empty() && !is_extra || categories.contains(category) {
                 for price in std::iter::once(&mut section.price).chain(&mut section.type_prices) {
                     *price = self.price(*price);
@@ -213,12 +191,7 @@ impl Offer {
     }
 
     /// The terms as sentences.
-    pub fn words(
-        &self,
-        language: Language,
-        event: &EventView,
-        held: Option<&OrderView>,
-    ) -> Vec<String> {
+    pub fn words(&self, language: Language, event: &EventView, held: Option<&OrderView>) -> Vec<String> {
         let c = CodeTexts::of(language);
         let time = |at: &String| event_time(language, Some(at), event.about.time_zone.as_deref());
         let terms = &self.terms;
@@ -249,11 +222,7 @@ pub fn code_of(order: &OrderView) -> &str {
 }
 
 /// The promo code of the visitor's order that has ended unpaid, as [`code_of`]; `None` without such an order.
-async fn ended_code(
-    visitor: &Visitor,
-    headers: &HeaderMap,
-    event: &str,
-) -> Result<Option<String>, Refusal> {
+async fn ended_code(visitor: &Visitor, headers: &HeaderMap, event: &str) -> Result<Option<String>, Refusal> {
     let ended = current_order::ended(visitor, headers, event).await?;
     Ok(ended.map(|(_, entries)| entries.code))
 }
@@ -288,12 +257,7 @@ fn write_cookie(shop: &Shop, event: &str, value: &str, response: &mut Response) 
     response.headers_mut().extend(cookie);
 }
 
-pub async fn show(
-    visitor: &Visitor,
-    Id(id): Id,
-    Params(query): Params<CodeQuery>,
-    headers: HeaderMap,
-) -> PageResult {
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<CodeQuery>, headers: HeaderMap) -> PageResult {
     let event = visitor.caller().send(calls::event_show(&id)).await?;
     let language = visitor.language;
     let (t, c) = (PageTexts::of(language), CodeTexts::of(language));

@@ -34,12 +34,7 @@ fn written(language: Language, known: &Price) -> String {
 /// A sentence for each organizer with whom the visitor has credit.
 pub async fn sentences(visitor: &Visitor) -> Result<Vec<String>, Refusal> {
     let c = CreditTexts::of(visitor.language);
-    let sentence = |own: CreditView| {
-        fill(
-            c.balance,
-            &[&written(visitor.language, &own.balance), &own.name],
-        )
-    };
+    let sentence = |own: CreditView| fill(c.balance, &[&written(visitor.language, &own.balance), &own.name]);
     let balances = balances(visitor.caller()).await?;
     Ok(balances.into_iter().map(sentence).collect())
 }
@@ -69,11 +64,7 @@ pub fn amounts(language: Language, [money, credit]: [u64; 2], currency: &str) ->
 
 impl CreditChoice {
     /// `None` for people without credit for this event.
-    pub async fn of(
-        visitor: &Visitor,
-        order: &OrderView,
-        event: &EventView,
-    ) -> Result<Option<Self>, Refusal> {
+    pub async fn of(visitor: &Visitor, order: &OrderView, event: &EventView) -> Result<Option<Self>, Refusal> {
         let (language, c) = (visitor.language, CreditTexts::of(visitor.language));
         let balances = balances(visitor.caller()).await?;
         let own = balances

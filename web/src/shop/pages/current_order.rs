@@ -41,9 +41,7 @@ pub struct CurrentOrder {
 
 impl CurrentOrder {
     pub fn new(id: &str, seats: &[SeatView]) -> Self {
-        let seats = seats
-            .iter()
-            .filter_map(|seat| seat.seat_id().map(str::to_owned));
+        let seats = seats.iter().filter_map(|seat| seat.seat_id().map(str::to_owned));
         Self {
             id: id.to_owned(),
             seats: seats.collect(),
@@ -93,8 +91,7 @@ impl CurrentOrder {
             Some(_) => LIFETIME_S,
             None => BARE_LIFETIME_S,
         };
-        shop.cookies()
-            .write(&cookie_name(event), &value, lifetime_s)
+        shop.cookies().write(&cookie_name(event), &value, lifetime_s)
     }
 }
 
@@ -102,8 +99,7 @@ impl CurrentOrder {
 pub fn record_payment(visitor: &Visitor, headers: &HeaderMap, order: &OrderView) {
     let known = CurrentOrder::read(&visitor.shop, headers, &order.event_id);
     if known.is_some_and(|it| it.id == order.order_id && it.entries.is_some())
-        && let Some(cookie) =
-            CurrentOrder::new(&order.order_id, &[]).cookie(&visitor.shop, &order.event_id)
+        && let Some(cookie) = CurrentOrder::new(&order.order_id, &[]).cookie(&visitor.shop, &order.event_id)
     {
         visitor.add_header(header::SET_COOKIE, cookie);
     }
@@ -145,12 +141,7 @@ pub async fn unlisted(
     let cookies = visitor.shop.cookies().read_all(headers, &cookie_name(""));
     let mut orders: Vec<OrderSummary> = Vec::new();
     for cookie in &cookies[cookies.len().saturating_sub(RECENT_MAX)..] {
-        let is_new = |known: &CurrentOrder| {
-            listed
-                .iter()
-                .chain(&orders)
-                .all(|it| it.order_id != known.id)
-        };
+        let is_new = |known: &CurrentOrder| listed.iter().chain(&orders).all(|it| it.order_id != known.id);
         let Some(known) = CurrentOrder::parse(cookie).filter(is_new) else {
             continue;
         };
@@ -175,13 +166,8 @@ fn has_time_left(visitor: &Visitor, order: &OrderView) -> bool {
 }
 
 /// The visitor's order for this event if its seats are still held.
-pub async fn held(
-    visitor: &Visitor,
-    headers: &HeaderMap,
-    event: &str,
-) -> Result<Option<OrderView>, Refusal> {
-    let known =
-        CurrentOrder::read(&visitor.shop, headers, event).filter(|_| visitor.is_signed_in());
+pub async fn held(visitor: &Visitor, headers: &HeaderMap, event: &str) -> Result<Option<OrderView>, Refusal> {
+    let known = CurrentOrder::read(&visitor.shop, headers, event).filter(|_| visitor.is_signed_in());
     let Some(known) = known else {
         return Ok(None);
     };
@@ -194,23 +180,17 @@ pub async fn held(
 }
 
 /// The id and the entries of the visitor's order for this event if it has ended unpaid.
-pub async fn ended(
-    visitor: &Visitor,
-    headers: &HeaderMap,
-    event: &str,
-) -> Result<Option<(String, Entries)>, Refusal> {
+pub async fn ended(visitor: &Visitor, headers: &HeaderMap, event: &str) -> Result<Option<(String, Entries)>, Refusal> {
     let known = CurrentOrder::read(&visitor.shop, headers, event);
     let known = known.and_then(|it| Some((it.entries_of(visitor)?, it)));
     let Some((entries, known)) = known else {
         return Ok(None);
     };
     // The ledger forgets only unpaid orders.
-    let has_ended = load(visitor, &known)
-        .await?
-        .is_none_or(|order| match order.state() {
-            OrderState::Expired | OrderState::Cancelled | OrderState::Failed => true,
-            OrderState::Pending => !has_time_left(visitor, &order),
-            _ => false,
-        });
+    let has_ended = load(visitor, &known).await?.is_none_or(|order| match order.state() {
+        OrderState::Expired | OrderState::Cancelled | OrderState::Failed => true,
+        OrderState::Pending => !has_time_left(visitor, &order),
+        _ => false,
+    });
     Ok(has_ended.then_some((known.id, entries)))
 }

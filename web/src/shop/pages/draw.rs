@@ -71,15 +71,11 @@ pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResu
     };
     let lead = match &document.draw {
         Some(DrawDocument::Beacon(BeaconDraw { draw, .. })) if draw.n < 2 => nothing_drawn,
-        Some(DrawDocument::Secret(SecretDraw {
-            secret: Some(_), ..
-        })) => d.by_secret,
+        Some(DrawDocument::Secret(SecretDraw { secret: Some(_), .. })) => d.by_secret,
         _ => waits,
     };
     let drawn = document.draw.and_then(|draw| match draw {
-        DrawDocument::Beacon(BeaconDraw { draw, .. }) if draw.signature.is_some() && draw.n > 1 => {
-            Some(draw)
-        }
+        DrawDocument::Beacon(BeaconDraw { draw, .. }) if draw.signature.is_some() && draw.n > 1 => Some(draw),
         _ => None,
     });
     let drawn = drawn.map(|draw| {
@@ -112,8 +108,6 @@ pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResu
         drawn,
         notice: document.lost_draw.map(|it| lost_draw_text(language, it)),
     });
-    response
-        .extensions_mut()
-        .insert(DataOrigins(&BEACON_ORIGINS));
+    response.extensions_mut().insert(DataOrigins(&BEACON_ORIGINS));
     Ok(response)
 }

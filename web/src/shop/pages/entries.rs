@@ -123,10 +123,7 @@ fn total(seats: &[SeatView]) -> u64 {
 /// Whether a place is the section of an extra or a donation.
 pub fn is_extra(event: &EventView, place: &str) -> bool {
     let name = product_name(event, place);
-    event
-        .areas
-        .iter()
-        .any(|it| it.name == name && it.is_extra())
+    event.areas.iter().any(|it| it.name == name && it.is_extra())
 }
 
 impl Entries {
@@ -146,10 +143,7 @@ impl Entries {
         self.unlisted += self.tickets().len();
         self.lines.clear();
         for difference in &mut self.differences {
-            if matches!(
-                difference,
-                Difference::TicketType(_) | Difference::Extra(..)
-            ) {
+            if matches!(difference, Difference::TicketType(_) | Difference::Extra(..)) {
                 *difference = Difference::NotCopied;
             }
         }
@@ -179,12 +173,7 @@ impl Entries {
     }
 
     /// The present entries of a held order. The `known` ones contribute their sequence, and the differences that still apply.
-    pub fn of_order(
-        visitor: &Visitor,
-        event: &EventView,
-        order: &OrderView,
-        known: Option<Self>,
-    ) -> Self {
+    pub fn of_order(visitor: &Visitor, event: &EventView, order: &OrderView, known: Option<Self>) -> Self {
         let code = order.voucher.as_ref().map_or("", |used| &used.code);
         let mut entries = Self::new(visitor, &order.seats, code);
         let Some(known) = known else {
@@ -255,9 +244,7 @@ impl Entries {
         let sentence = |it: &Difference| match it {
             Difference::Code(code) => fill(e.code, &[code]),
             Difference::TicketType(name) => fill(e.ticket_type, &[event.label(name)]),
-            Difference::Extra(section, count) => {
-                fill(e.extra, &[&counted_name(event, section, (*count).into())])
-            }
+            Difference::Extra(section, count) => fill(e.extra, &[&counted_name(event, section, (*count).into())]),
             Difference::Answers => e.answers.to_owned(),
             Difference::NotCopied => e.not_copied.to_owned(),
             Difference::Total(earlier) => fill(e.total, &[&money(self.total), &money(*earlier)]),

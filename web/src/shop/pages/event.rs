@@ -161,12 +161,7 @@ pub async fn details(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageR
     own_page(visitor, id, event, headers).await
 }
 
-async fn own_page(
-    visitor: &Visitor,
-    id: String,
-    event: EventView,
-    headers: HeaderMap,
-) -> PageResult {
+async fn own_page(visitor: &Visitor, id: String, event: EventView, headers: HeaderMap) -> PageResult {
     if is_festival(&event)
         && let Some(page) = Box::pin(festival::on_sale(visitor, &event, &headers)).await?
     {
@@ -184,12 +179,7 @@ async fn own_page(
     page.other_dates = super::other_dates::of(visitor, &event, &nights).await?;
     let offer = Offer::known(visitor, &headers, &id).await?;
     let usable = offer.as_ref().filter(|offer| !offer.is_used_up(None));
-    page.promo = usable.map(|it| {
-        (
-            it.code.clone(),
-            it.words(visitor.language, &event, None).join(" "),
-        )
-    });
+    page.promo = usable.map(|it| (it.code.clone(), it.words(visitor.language, &event, None).join(" ")));
     if let Some(offer) = usable {
         (page.products, page.festival) = products(visitor, &event, &offer.terms.categories);
         page.extras = extras_link(visitor, &event, &offer.terms.categories);
@@ -208,19 +198,12 @@ async fn own_page(
     }
     let can_wait = event.sale() == SaleState::SoldOut && sends_mail;
     if can_wait && visitor.caller().send(calls::standby_show(&id)).await?.open {
-        let (t, s) = (
-            PageTexts::of(visitor.language),
-            StandbyTexts::of(visitor.language),
-        );
+        let (t, s) = (PageTexts::of(visitor.language), StandbyTexts::of(visitor.language));
         let path = format!("/e/{id}/standby");
         page.action = Action::Wait(t.sold_out, path, s.tell_me, s.tell_me_hint);
     }
     let keeps_seats = offer.is_some_and(|offer| !offer.terms.seats.is_empty());
-    if event.sale() == SaleState::Open
-        && !event.needs_admission()
-        && !event.has_free_seats()
-        && !keeps_seats
-    {
+    if event.sale() == SaleState::Open && !event.needs_admission() && !event.has_free_seats() && !keeps_seats {
         let t = PageTexts::of(visitor.language);
         let own = current_order::held(visitor, &headers, &id).await?;
         page.action = match own {
@@ -236,11 +219,7 @@ async fn own_page(
                 t.none_free,
                 format!("/e/{id}"),
                 t.look_again,
-                if event.counts.held > 0 {
-                    t.look_again_hint
-                } else {
-                    ""
-                },
+                if event.counts.held > 0 { t.look_again_hint } else { "" },
             ),
         };
         return Ok(fresh_html(&page));
@@ -285,11 +264,7 @@ impl<'a> EventPage<'a> {
             }),
             opening: (event.sale() == SaleState::Scheduled && !event.sells_in_phases())
                 .then(|| Opening::new(language, &event.opens_at, event.queue.is_some())),
-            days: event
-                .days
-                .iter()
-                .map(|it| day(language, event, it))
-                .collect(),
+            days: event.days.iter().map(|it| day(language, event, it)).collect(),
             prices: prices(language, event),
             products,
             festival,
@@ -350,10 +325,7 @@ pub fn first_line(event: &EventView) -> String {
 pub fn way_on(visitor: &Visitor, event: &EventView) -> (String, &'static str) {
     match action(visitor, event) {
         Action::Link(path, text, _) if event.sale() == SaleState::Open => (path, text),
-        _ => (
-            event.public_path(),
-            PageTexts::of(visitor.language).more_about,
-        ),
+        _ => (event.public_path(), PageTexts::of(visitor.language).more_about),
     }
 }
 
@@ -373,9 +345,7 @@ fn action(visitor: &Visitor, event: &EventView) -> Action {
         ),
         SaleState::Scheduled | SaleState::Open if event.queue.is_some() => Action::Join,
         SaleState::Open => Action::Link(format!("{path}/seats"), t.choose(event), ""),
-        SaleState::Scheduled if visitor.is_signed_in() => {
-            Action::None(ProblemText::new(t.ready, t.ready_more))
-        }
+        SaleState::Scheduled if visitor.is_signed_in() => Action::None(ProblemText::new(t.ready, t.ready_more)),
         SaleState::Scheduled => Action::Link(
             format!("/signin?return_to={}", encode(&path)),
             t.sign_in_now,
@@ -394,19 +364,11 @@ pub fn cancelled(t: &PageTexts, event: &EventView) -> ProblemText {
     ProblemText::new(t.is_cancelled, explanation)
 }
 
-fn extras_link(
-    visitor: &Visitor,
-    event: &EventView,
-    unlocked: &[String],
-) -> Option<(&'static str, String)> {
+fn extras_link(visitor: &Visitor, event: &EventView, unlocked: &[String]) -> Option<(&'static str, String)> {
     extras_links::link(visitor, event, unlocked).filter(|_| event.sale() != SaleState::Scheduled)
 }
 
-fn products(
-    visitor: &Visitor,
-    event: &EventView,
-    unlocked: &[String],
-) -> (Products, Option<Festival>) {
+fn products(visitor: &Visitor, event: &EventView, unlocked: &[String]) -> (Products, Option<Festival>) {
     let listing = Listing::without_quantities(visitor.language, event, unlocked);
     if is_festival(event) {
         (Products::default(), Some(Festival::of(visitor, listing)))
@@ -420,10 +382,7 @@ fn prices(language: Language, event: &EventView) -> Vec<PriceLine> {
         return Vec::new();
     }
     let t = PageTexts::of(language);
-    let types = event
-        .ticket_types
-        .iter()
-        .map(|it| (it.name.clone(), it.retired));
+    let types = event.ticket_types.iter().map(|it| (it.name.clone(), it.retired));
     let types: Vec<(String, bool)> = if event.ticket_types.is_empty() {
         vec![(String::new(), false)]
     } else {
@@ -431,10 +390,7 @@ fn prices(language: Language, event: &EventView) -> Vec<PriceLine> {
     };
     let line = |category: &Category<'_>| {
         let sections = &category.sections;
-        let available = sections
-            .iter()
-            .map(|section| section.counts.available)
-            .sum();
+        let available = sections.iter().map(|section| section.counts.available).sum();
         let held: u64 = sections.iter().map(|section| section.counts.held).sum();
         let first = category.first();
         let prices = std::iter::once(&first.price).chain(&first.type_prices);
@@ -475,10 +431,7 @@ fn names(t: &PageTexts, sections: &[&str]) -> String {
         None | Some(0 | 1) => sections.join(", "),
         Some(more) => fill(
             t.and_more,
-            &[
-                &sections[..NAMED_SECTIONS_MAX].join(", "),
-                &more.to_string(),
-            ],
+            &[&sections[..NAMED_SECTIONS_MAX].join(", "), &more.to_string()],
         ),
     }
 }

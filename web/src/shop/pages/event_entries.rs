@@ -96,16 +96,9 @@ impl Listed {
 }
 
 /// With `has_lead`, the first entry that is available is the large one.
-pub(super) fn entries(
-    visitor: &Visitor,
-    today: Date,
-    listed: Vec<Listed>,
-    has_lead: bool,
-) -> Vec<Entry> {
+pub(super) fn entries(visitor: &Visitor, today: Date, listed: Vec<Listed>, has_lead: bool) -> Vec<Entry> {
     let productions = by_production(listed, |it| &it.event);
-    let lead = productions
-        .iter()
-        .position(|it| is_available(&it.shown.event));
+    let lead = productions.iter().position(|it| is_available(&it.shown.event));
     let (lead, is_alone) = (lead.filter(|_| has_lead), productions.len() == 1);
     let mut days_before = BTreeSet::new();
     let mut anchor_of = |date: &Listed| {
@@ -157,9 +150,7 @@ impl Entry {
             ground: ground(&event.event_id, picture),
             anchor: String::new(),
             night_anchors: Vec::new(),
-            when: days(language, event, year)
-                .or_else(start)
-                .unwrap_or_default(),
+            when: days(language, event, year).or_else(start).unwrap_or_default(),
             venue: match &event.town {
                 Some(town) => format!("{}, {town}", event.venue),
                 None => event.venue.clone(),
@@ -182,22 +173,16 @@ impl Entry {
     fn of_tour(self, language: Language, year: i16, tour: &Production<Listed>) -> Self {
         let (r, shown) = (TourTexts::of(language), &tour.shown.event);
         let nights = tour.others.iter().chain([&tour.shown]);
-        let mut nights =
-            Vec::from_iter(nights.filter(|it| it.event.sale() != SaleState::Cancelled));
+        let mut nights = Vec::from_iter(nights.filter(|it| it.event.sale() != SaleState::Cancelled));
         nights.sort_by_key(|it| it.starts_at);
         let first = nights.iter().find_map(|it| start(it));
         let last = nights.last().and_then(|it| start(it));
-        let when = first
-            .zip(last)
-            .and_then(|it| between(language, it.into(), year));
+        let when = first.zip(last).and_then(|it| between(language, it.into(), year));
         let nights = Vec::from_iter(nights.iter().map(|it| &it.event));
         let venues = BTreeSet::from_iter(nights.iter().map(|it| (&it.venue, &it.town)));
         let count = fill(r.nights, &[&nights.len().to_string()]);
         let available = Vec::from_iter(nights.iter().filter(|it| is_available(it)));
-        let open = nights
-            .iter()
-            .filter(|it| it.sale() == SaleState::Open)
-            .count();
+        let open = nights.iter().filter(|it| it.sale() == SaleState::Open).count();
         let lowest = available.iter().map(|it| it.price_min).min();
         let highest = available.iter().map(|it| it.price_max).max();
         let (state, note) = match lowest.zip(highest) {
@@ -208,10 +193,9 @@ impl Entry {
                     prices(language, [min, max], &shown.currency)
                 };
                 let note = match open {
-                    1.. if !shown.sells_in_phases => fill(
-                        r.nights_available,
-                        &[&open.to_string(), &nights.len().to_string()],
-                    ),
+                    1.. if !shown.sells_in_phases => {
+                        fill(r.nights_available, &[&open.to_string(), &nights.len().to_string()])
+                    }
                     _ => self::state(language, shown),
                 };
                 (state, note)
@@ -243,26 +227,14 @@ fn start(listed: &Listed) -> Option<LocalTime> {
 /// The days of a running festival around the present one, which is the first that has not ended.
 pub(super) fn festival_days(visitor: &Visitor, event: &EventView) -> Vec<(String, bool)> {
     let (language, now) = (visitor.language, visitor.shop.now());
-    let present = event
-        .days
-        .iter()
-        .position(|it| !has_passed(&it.ends_at, now));
+    let present = event.days.iter().position(|it| !has_passed(&it.ends_at, now));
     let latest_first = event.days.len().saturating_sub(SHOWN_DAYS_MAX);
     let first = present.unwrap_or(0).saturating_sub(1).min(latest_first);
     let today = venue_time(event, &text::time(now)).civil_date();
-    let days = event
-        .days
-        .iter()
-        .enumerate()
-        .skip(first)
-        .take(SHOWN_DAYS_MAX);
+    let days = event.days.iter().enumerate().skip(first).take(SHOWN_DAYS_MAX);
     let days = days.map(|(index, day)| {
         let start = venue_time(event, &day.starts_at);
-        let label = format!(
-            "{} {}",
-            start.weekday_short(language),
-            start.civil_date().day()
-        );
+        let label = format!("{} {}", start.weekday_short(language), start.civil_date().day());
         if Some(index) == present && start.civil_date() <= today {
             (fill(TourTexts::of(language).today, &[&label]), true)
         } else {

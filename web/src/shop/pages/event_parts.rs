@@ -18,18 +18,12 @@ use crate::texts::{CodeTexts, PageTexts, StandbyTexts};
 pub fn price_range(language: Language, event: &EventView) -> String {
     let all = || public_admissions(event).map(|section| section.price);
     let range = all().min().zip(all().max());
-    range.map_or(String::new(), |it| {
-        prices(language, it.into(), &event.currency)
-    })
+    range.map_or(String::new(), |it| prices(language, it.into(), &event.currency))
 }
 
 pub fn structured_data(visitor: &Visitor, event: &EventView) -> StructuredData {
     let (language, about) = (visitor.language, &event.about);
-    let when = event_time(
-        language,
-        about.starts_at.as_deref(),
-        about.time_zone.as_deref(),
-    );
+    let when = event_time(language, about.starts_at.as_deref(), about.time_zone.as_deref());
     let range = price_range(language, event);
     StructuredData::of(&visitor.shop, language, event, &when, &range)
 }
@@ -69,8 +63,7 @@ pub fn facts(language: Language, event: &EventView, shown: &EventFacts) -> Vec<S
 /// `Day 1: Friday 2 July 2027, 14:00 – 03:00`. The name is left out if the date contains it.
 pub fn day(language: Language, event: &EventView, day: &Day) -> String {
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
-    let [from, until] =
-        [&day.starts_at, &day.ends_at].map(|at| text::parse_time(at).unwrap_or_default());
+    let [from, until] = [&day.starts_at, &day.ends_at].map(|at| text::parse_time(at).unwrap_or_default());
     let start = LocalTime::new(from, zone).date_and_clock(language);
     let end = if until.since_ms(from) < 86_400_000 {
         LocalTime::new(until, zone).clock(language)
@@ -86,10 +79,7 @@ pub fn day(language: Language, event: &EventView, day: &Day) -> String {
 }
 
 /// While other tickets are on sale: the text of the link to the waiting list, and the names of the sold-out tickets.
-pub async fn waiting_list(
-    visitor: &Visitor,
-    event: &EventView,
-) -> Result<Option<(&'static str, String)>, Refusal> {
+pub async fn waiting_list(visitor: &Visitor, event: &EventView) -> Result<Option<(&'static str, String)>, Refusal> {
     let has_gone = public_tiers(event).any(|it| it.counts.available == 0);
     if !(visitor.shop.state.config.shop.sends_mail && has_gone && event.sale() == SaleState::Open) {
         return Ok(None);

@@ -129,9 +129,7 @@ pub async fn show(visitor: &Visitor, Params(query): Params<Page>) -> PageResult 
         Some(only) => Some(Only::of(visitor, only).await?),
         None => None,
     };
-    let festival = entries
-        .iter_mut()
-        .find(|it| it.is_lead && it.is_running && !it.is_tour);
+    let festival = entries.iter_mut().find(|it| it.is_lead && it.is_running && !it.is_tour);
     if let Some(festival) = festival.filter(|_| only.is_none()) {
         let call = calls::event_show(&festival.event_id);
         festival.days = festival_days(visitor, &visitor.caller().send(call).await?);
@@ -140,11 +138,7 @@ pub async fn show(visitor: &Visitor, Params(query): Params<Page>) -> PageResult 
         (mut entries, Some(only)) => (View::One(Box::new(entries.remove(0)), only), Vec::new()),
         (entries, _) if entries.is_empty() && has_search => (View::NothingFound, Vec::new()),
         (entries, _) if entries.is_empty() => (View::Empty, Vec::new()),
-        (entries, _)
-            if count <= FEW_EVENTS
-                && next.is_none()
-                && entries.iter().any(|event| event.is_lead) =>
-        {
+        (entries, _) if count <= FEW_EVENTS && next.is_none() && entries.iter().any(|event| event.is_lead) => {
             (View::Few(entries), Vec::new())
         }
         (entries, _) => {
@@ -203,10 +197,7 @@ impl Only {
                 description,
                 when: entry.when.clone(),
                 place: entry.venue.clone(),
-                way_on: (
-                    entry.path.clone(),
-                    PageTexts::of(visitor.language).more_about,
-                ),
+                way_on: (entry.path.clone(), PageTexts::of(visitor.language).more_about),
             }
         } else {
             Self {
@@ -231,11 +222,7 @@ fn zone_of(events: &[EventSummary]) -> &str {
     zones.next().unwrap_or_default()
 }
 
-fn next_months(
-    language: Language,
-    today: Date,
-    chosen: Option<Date>,
-) -> Vec<(String, String, bool)> {
+fn next_months(language: Language, today: Date, chosen: Option<Date>) -> Vec<(String, String, bool)> {
     let months = (0..MONTHS).map(|number| today.first_of_month().saturating_add(number.months()));
     let months = months.map(|first| {
         let name = format!("{} {}", month(language, first.month()), first.year());

@@ -49,11 +49,7 @@ pub async fn receipt(visitor: &Visitor, Id(id): Id, Params(chosen): Params<Chose
     file(visitor, call, "application/pdf", disposition).await
 }
 
-pub async fn structured(
-    visitor: &Visitor,
-    Id(id): Id,
-    Params(chosen): Params<Chosen>,
-) -> PageResult {
+pub async fn structured(visitor: &Visitor, Id(id): Id, Params(chosen): Params<Chosen>) -> PageResult {
     let disposition = "attachment; filename=\"invoice.xml\"";
     let call = calls::order_receipt_xml(&id).query(&chosen.query());
     file(visitor, call, "application/xml", disposition).await
@@ -61,24 +57,12 @@ pub async fn structured(
 
 pub async fn pro_forma(visitor: &Visitor, Id(id): Id) -> PageResult {
     let disposition = "inline; filename=\"pro-forma-invoice.pdf\"";
-    file(
-        visitor,
-        calls::order_pro_forma_pdf(&id),
-        "application/pdf",
-        disposition,
-    )
-    .await
+    file(visitor, calls::order_pro_forma_pdf(&id), "application/pdf", disposition).await
 }
 
 pub async fn structured_pro_forma(visitor: &Visitor, Id(id): Id) -> PageResult {
     let disposition = "attachment; filename=\"pro-forma-invoice.xml\"";
-    file(
-        visitor,
-        calls::order_pro_forma_xml(&id),
-        "application/xml",
-        disposition,
-    )
-    .await
+    file(visitor, calls::order_pro_forma_xml(&id), "application/xml", disposition).await
 }
 
 async fn file(

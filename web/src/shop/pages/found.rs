@@ -84,8 +84,7 @@ pub async fn show(
     let offered = Offered {
         message: (!query.refused.is_empty()).then(|| why_these(language, &query.refused)),
         each: each(language, &order).unwrap_or_else(|| names_of_order(t, &event, &order)),
-        has_others: shown_before < OTHERS_MAX
-            && order.seats.iter().any(|seat| seat.seat_id().is_some()),
+        has_others: shown_before < OTHERS_MAX && order.seats.iter().any(|seat| seat.seat_id().is_some()),
         key: shop.new_key(),
     };
     let Some(picture) = picture(&event, &order) else {
@@ -166,10 +165,7 @@ fn picture(event: &EventView, order: &OrderView) -> Option<String> {
     let seats = order.seats.iter().filter_map(|seat| seat.seat_id());
     let seats: Vec<&str> = seats.collect();
     let chart = event.chart_id.as_ref().filter(|_| !seats.is_empty())?;
-    Some(format!(
-        "/hall/{chart}.svg?found={}",
-        encode(&seats.join(","))
-    ))
+    Some(format!("/hall/{chart}.svg?found={}", encode(&seats.join(","))))
 }
 
 /// `2 tickets, €68 each`; `None` if they have different prices.
@@ -180,9 +176,7 @@ fn each(language: Language, order: &OrderView) -> Option<String> {
     let each = ticket_price(language, first, &order.price.currency);
     match order.seat_count() {
         count if count != admission_count(order) => None,
-        count if count == 1 || order.price.amount == 0 => {
-            Some(fill(t.tickets, &[&count.to_string()]))
-        }
+        count if count == 1 || order.price.amount == 0 => Some(fill(t.tickets, &[&count.to_string()])),
         count if is_same => Some(fill(t.tickets_each, &[&count.to_string(), &each])),
         _ => None,
     }

@@ -18,12 +18,10 @@ use crate::shop::event_facts::EventFacts;
 use crate::shop::format::price;
 use crate::shop::own_path::encode;
 use crate::shop::{
-    Caller, Failure, Form, Frame, Id, PageResult, Refusal, Visitor, form_status, private_html,
-    private_html_with, redirect,
+    Caller, Failure, Form, Frame, Id, PageResult, Refusal, Visitor, form_status, private_html, private_html_with,
+    redirect,
 };
-use crate::texts::{
-    CreditTexts, DonationTexts, PassOnTexts, ResellTexts, ReturnTexts, TicketStateTexts,
-};
+use crate::texts::{CreditTexts, DonationTexts, PassOnTexts, ResellTexts, ReturnTexts, TicketStateTexts};
 
 #[derive(Template)]
 #[template(path = "shop/give_back.html")]
@@ -101,10 +99,7 @@ async fn page(visitor: &Visitor, order: &str, chosen: &[&str]) -> Result<ReturnP
     let instead = rules.filter(|_| tickets.iter().any(can_sell));
     let instead = instead.map_or(String::new(), |rules| sale_instead(visitor.language, rules));
     let concerned = |ticket: &&TicketView| chosen.is_empty() || is_chosen(ticket);
-    let cancels_transfer = tickets
-        .iter()
-        .filter(concerned)
-        .any(|it| it.offer.is_some());
+    let cancels_transfer = tickets.iter().filter(concerned).any(|it| it.offer.is_some());
     let resales = tickets.iter().filter(concerned);
     let resales = resales.filter_map(|ticket| ticket.resale.as_ref());
     let until = resales.filter_map(|resale| text::parse_time(resale.reserved_until.as_deref()?));
@@ -207,10 +202,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
             "" => 0,
             credit => credit.parse().map_err(|_| Failure::BadForm)?,
         };
-        let expected = |amount| ExpectedPrice {
-            amount,
-            currency: None,
-        };
+        let expected = |amount| ExpectedPrice { amount, currency: None };
         let request = ReturnRequest {
             ticket_ids: form.list("ticket"),
             refund: expected(amount),

@@ -33,18 +33,10 @@ pub async fn after_sign_in(
     let request = BuyerChangeRequest {
         token: session.token.clone(),
     };
-    match visitor
-        .caller()
-        .send(calls::order_buyer(id, &request))
-        .await
-    {
+    match visitor.caller().send(calls::order_buyer(id, &request)).await {
         Ok(order) => {
             let mut response = redirect(&format!("/o/{}", order.order_id));
-            CurrentOrder::new(&order.order_id, &order.seats).write(
-                &visitor.shop,
-                &order.event_id,
-                &mut response,
-            );
+            CurrentOrder::new(&order.order_id, &order.seats).write(&visitor.shop, &order.event_id, &mut response);
             ControlFlow::Continue(response)
         }
         Err(refusal) => {

@@ -16,8 +16,7 @@ use crate::shop::after_sale::protection_terms;
 use crate::shop::areas::product_name;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::{
-    Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor, private_html,
-    redirect,
+    Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor, private_html, redirect,
 };
 use crate::texts::{HolderTexts, PageTexts};
 
@@ -86,11 +85,7 @@ pub struct Choice<'a> {
 
 impl Holders {
     /// The questions and answers of an order; `None` if the organizer asks nothing.
-    pub async fn load(
-        visitor: &Visitor,
-        order: &OrderView,
-        event: &EventView,
-    ) -> Result<Option<AnswersView>, Refusal> {
+    pub async fn load(visitor: &Visitor, order: &OrderView, event: &EventView) -> Result<Option<AnswersView>, Refusal> {
         if event.about.questions.is_none() {
             return Ok(None);
         }
@@ -99,12 +94,7 @@ impl Holders {
     }
 
     /// `buyer` is the visitor's own name.
-    pub fn new(
-        language: Language,
-        event: &EventView,
-        loaded: &AnswersView,
-        buyer: Option<&str>,
-    ) -> Self {
+    pub fn new(language: Language, event: &EventView, loaded: &AnswersView, buyer: Option<&str>) -> Self {
         let h = HolderTexts::of(language);
         let asked = loaded.questions.iter();
         let (consents, others): (Vec<&Question>, Vec<&Question>) = asked
@@ -134,10 +124,7 @@ impl Holders {
                 .map(|question| field(question, at, ticket))
                 .collect(),
         };
-        let groups = tickets
-            .clone()
-            .filter(|(_, it)| !it.transferred)
-            .map(of_ticket);
+        let groups = tickets.clone().filter(|(_, it)| !it.transferred).map(of_ticket);
         let mut groups: Vec<Group> = groups.filter(|it| !it.fields.is_empty()).collect();
         let not_asked = tickets.flat_map(|(at, ticket)| {
             let skipped = consents.iter().filter(|it| !ticket.is_asked(it));
@@ -145,11 +132,7 @@ impl Holders {
         });
         let not_asked = not_asked.collect();
         if !consents.is_empty() {
-            let mut agreed: BTreeMap<_, _> = loaded
-                .tickets
-                .iter()
-                .flat_map(|it| it.answers.clone())
-                .collect();
+            let mut agreed: BTreeMap<_, _> = loaded.tickets.iter().flat_map(|it| it.answers.clone()).collect();
             agreed.retain(|id, _| {
                 loaded
                     .tickets
@@ -182,12 +165,7 @@ impl Holders {
     }
 
     /// The fields for tickets of an incoming transfer; `None` if the organizer asks nothing.
-    pub fn of_offers(
-        language: Language,
-        event: &EventView,
-        offers: &[OfferView],
-        name: Option<&str>,
-    ) -> Option<Self> {
+    pub fn of_offers(language: Language, event: &EventView, offers: &[OfferView], name: Option<&str>) -> Option<Self> {
         let mut questions: Vec<Question> = Vec::new();
         for question in offers.iter().flat_map(|it| &it.questions) {
             if questions.iter().all(|it| it.id != question.id) {
@@ -199,11 +177,7 @@ impl Holders {
                 .seat
                 .as_ref()
                 .map(|it| format!("{} {}", it.row_label, it.seat_label)),
-            section: offer
-                .seat
-                .as_ref()
-                .map_or(&offer.place, |it| &it.block)
-                .clone(),
+            section: offer.seat.as_ref().map_or(&offer.place, |it| &it.block).clone(),
             ticket_type: offer.ticket_type.clone(),
             not_asked: questions
                 .iter()
@@ -237,12 +211,7 @@ fn is_extra(event: &EventView, ticket: &TicketAnswers) -> bool {
 
 /// `Stalls F 12, Reduced` or `Weekend, Child, Ticket 2`. An extra or a donation has only its name, and is not counted among the tickets
 /// `before` another one.
-fn legend(
-    language: Language,
-    event: &EventView,
-    ticket: &TicketAnswers,
-    before: &[TicketAnswers],
-) -> String {
+fn legend(language: Language, event: &EventView, ticket: &TicketAnswers, before: &[TicketAnswers]) -> String {
     let (h, t) = (HolderTexts::of(language), PageTexts::of(language));
     let product = event.label(product_name(event, &ticket.section));
     if is_extra(event, ticket) {
@@ -255,10 +224,7 @@ fn legend(
         Some((row, seat)) => place_name(&ticket.section, row, seat, [t.row, t.seat]) + &kind,
         None => {
             let number = before.iter().filter(|it| !is_extra(event, it)).count() + 1;
-            format!(
-                "{product}{kind}, {}",
-                fill(h.ticket, &[&number.to_string()])
-            )
+            format!("{product}{kind}, {}", fill(h.ticket, &[&number.to_string()]))
         }
     }
 }
@@ -275,9 +241,8 @@ impl Field {
         let id = question.id.clone().unwrap_or_default();
         let is_short = |it: &String| event.label(it).chars().count() <= BUTTON_CHARS_MAX;
         // A pressed button cannot be released, so an optional question keeps its list.
-        let has_buttons = !question.optional
-            && BUTTONS.contains(&question.options.len())
-            && question.options.iter().all(is_short);
+        let has_buttons =
+            !question.optional && BUTTONS.contains(&question.options.len()) && question.options.iter().all(is_short);
         Self {
             h,
             name: format!("{prefix}.{id}"),
@@ -328,11 +293,7 @@ impl Field {
 
 /// The answers in a form that contains [`Holders`]; `None` if it does not.
 pub fn read(form: &Form) -> Option<Vec<BTreeMap<String, String>>> {
-    let count = form
-        .get("holders")
-        .parse()
-        .ok()
-        .filter(|count| *count <= TICKETS_MAX)?;
+    let count = form.get("holders").parse().ok().filter(|count| *count <= TICKETS_MAX)?;
     let agreed: BTreeMap<String, String> = form
         .all("consent")
         .map(|id| (id.to_owned(), form.get(&format!("c.{id}")).to_owned()))
@@ -343,10 +304,7 @@ pub fn read(form: &Form) -> Option<Vec<BTreeMap<String, String>>> {
         tickets.get_mut(at.parse::<usize>().ok()?)?.remove(id);
     }
     for (name, value) in &form.0 {
-        let Some((at, id)) = name
-            .strip_prefix("a.")
-            .and_then(|rest| rest.split_once('.'))
-        else {
+        let Some((at, id)) = name.strip_prefix("a.").and_then(|rest| rest.split_once('.')) else {
             continue;
         };
         let ticket = at.parse().ok().and_then(|at: usize| tickets.get_mut(at));
@@ -376,11 +334,7 @@ pub async fn save(caller: &Caller, order: &str, form: &Form) -> Result<(), Refus
 }
 
 /// Stores answers, except for questions that the organizer has changed or removed meanwhile. Returns whether some were left out.
-pub async fn store(
-    caller: &Caller,
-    order: &str,
-    mut request: AnswersRequest,
-) -> Result<bool, Refusal> {
+pub async fn store(caller: &Caller, order: &str, mut request: AnswersRequest) -> Result<bool, Refusal> {
     let mut is_left_out = false;
     loop {
         let call = calls::order_answers_change(order, &request);
@@ -405,10 +359,7 @@ fn remove_answer(request: &mut AnswersRequest, field: &str) -> Option<String> {
         return request.order.remove(id);
     }
     let (at, id) = field.strip_prefix("tickets[")?.split_once("].")?;
-    request
-        .tickets
-        .get_mut(at.parse::<usize>().ok()?)?
-        .remove(id)
+    request.tickets.get_mut(at.parse::<usize>().ok()?)?.remove(id)
 }
 
 #[derive(Template)]
@@ -432,11 +383,7 @@ pub struct AnswersQuery {
     unanswered: bool,
 }
 
-pub async fn show(
-    visitor: &Visitor,
-    Id(id): Id,
-    Params(query): Params<AnswersQuery>,
-) -> PageResult {
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<AnswersQuery>) -> PageResult {
     let caller = visitor.person()?;
     let event = super::pass_on::event_of_order(caller, &id).await?;
     let event = caller.send(calls::event_show(&event)).await?;
@@ -446,9 +393,7 @@ pub async fn show(
     }
     let holders = Holders::new(visitor.language, &event, &loaded, None);
     Ok(private_html(&AnswersPage {
-        frame: visitor
-            .frame(holders.h.title)
-            .of_event(&visitor.shop, &event),
+        frame: visitor.frame(holders.h.title).of_event(&visitor.shop, &event),
         event: EventFacts::of(visitor.language, &event),
         tickets: format!("/o/{id}"),
         keys: loaded.tickets.iter().map(TicketAnswers::key).collect(),
@@ -462,9 +407,7 @@ pub async fn change(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     match save(visitor.person()?, &id, &form).await {
         Ok(()) => Ok(redirect(&format!("{own}?saved=true"))),
         // A needed answer was deleted.
-        Err(refusal) if refusal.is(Code::ANSWERS_MISSING) => {
-            Ok(redirect(&format!("{own}?unanswered=true")))
-        }
+        Err(refusal) if refusal.is(Code::ANSWERS_MISSING) => Ok(redirect(&format!("{own}?unanswered=true"))),
         Err(refusal) => Err(refusal.into()),
     }
 }

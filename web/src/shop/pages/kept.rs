@@ -38,11 +38,7 @@ impl Keep {
         }
         let mut codes: Vec<&str> = codes.filter(|code| !code.is_empty()).collect();
         codes.sort_unstable();
-        let facts = [
-            language.code(),
-            &event.version.to_string(),
-            &assets::url(""),
-        ];
+        let facts = [language.code(), &event.version.to_string(), &assets::url("")];
         let hash = Sha256::digest([&facts[..], &codes].concat().join(" "));
         self.0.push(format!("/o/{order} {}", text::hex(&hash[..8])));
     }

@@ -24,10 +24,7 @@ pub async fn choose(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageRe
         visitor.caller().send(calls::me_change(&change)).await?;
     }
     let mut response = redirect(own_path(form.get("return_to")));
-    let cookie = visitor
-        .shop
-        .cookies()
-        .write(COOKIE, language.code(), YEAR_S);
+    let cookie = visitor.shop.cookies().write(COOKIE, language.code(), YEAR_S);
     if let Some(cookie) = cookie {
         response.headers_mut().append(header::SET_COOKIE, cookie);
     }

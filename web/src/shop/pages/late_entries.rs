@@ -28,12 +28,7 @@ fn cookie_name(order: &str) -> String {
 }
 
 /// Keeps the form's entries if `order` is this browser's latest one, and has ended unpaid. Returns the id of its event then.
-pub async fn keep(
-    visitor: &Visitor,
-    headers: &HeaderMap,
-    order: &str,
-    form: &Form,
-) -> Result<Option<String>, Refusal> {
+pub async fn keep(visitor: &Visitor, headers: &HeaderMap, order: &str, form: &Form) -> Result<Option<String>, Refusal> {
     let shop = &visitor.shop;
     let Some(event) = text::parse_id(form.get("event")).map(text::id) else {
         return Ok(None);

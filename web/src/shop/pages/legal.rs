@@ -40,10 +40,7 @@ pub async fn show(visitor: &Visitor, route: MatchedPath) -> PageResult {
 }
 
 pub async fn of_event(visitor: &Visitor, route: MatchedPath, Id(id): Id) -> PageResult {
-    visitor
-        .caller()
-        .send(calls::event_show(&id).unparsed())
-        .await?;
+    visitor.caller().send(calls::event_show(&id).unparsed()).await?;
     show(visitor, route).await
 }
 
@@ -51,7 +48,5 @@ pub async fn of_event(visitor: &Visitor, route: MatchedPath, Id(id): Id) -> Page
 fn page_at(route: &MatchedPath) -> Result<LegalPage, Failure> {
     let name = route.as_str().rsplit('/').next();
     let mut pages = LegalPage::ALL.into_iter();
-    pages
-        .find(|page| Some(page.name()) == name)
-        .ok_or(Failure::NotFound)
+    pages.find(|page| Some(page.name()) == name).ok_or(Failure::NotFound)
 }

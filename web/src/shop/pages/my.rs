@@ -25,9 +25,7 @@ use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Time, event_time};
 use crate::shop::texts::fill;
 use crate::shop::{Caller, Frame, Language, PageResult, Params, Refusal, Visitor, private_html};
-use crate::texts::{
-    BankTransferTexts, DonationTexts, OfferTexts, PageTexts, ReturnTexts, StandbyTexts,
-};
+use crate::texts::{BankTransferTexts, DonationTexts, OfferTexts, PageTexts, ReturnTexts, StandbyTexts};
 
 /// The page shows this many of the newest orders.
 const ORDERS_MAX: usize = 200;
@@ -204,9 +202,7 @@ pub async fn show(
         Some(Line {
             // An event that was deleted has no valid tickets.
             event: events.get(&order.event_id)?,
-            tickets: own
-                .filter(|ticket| ticket.order_id == order.order_id)
-                .collect(),
+            tickets: own.filter(|ticket| ticket.order_id == order.order_id).collect(),
             status: order.state(),
             id: order.order_id,
         })
@@ -225,10 +221,7 @@ pub async fn show(
         match line.status {
             OrderState::Paid if !is_cancelled && !is_past && !line.is_given_away() => {
                 let keep = &mut page.keep;
-                let tickets = line
-                    .tickets
-                    .iter()
-                    .filter(|ticket| ticket.state() != TicketState::Void);
+                let tickets = line.tickets.iter().filter(|ticket| ticket.state() != TicketState::Void);
                 let codes = tickets.map(|ticket| &*ticket.short_code);
                 keep.add(visitor.language, line.event, &line.id, codes);
                 page.coming.push(evening(visitor, line).await?);
@@ -240,9 +233,7 @@ pub async fn show(
                 name: line.event.name.clone(),
                 when: EventFacts::of(visitor.language, line.event).when,
             }),
-            OrderState::Pending | OrderState::ActionRequired | OrderState::Processing
-                if !is_returning =>
-            {
+            OrderState::Pending | OrderState::ActionRequired | OrderState::Processing if !is_returning => {
                 // For a cancelled event there is nothing to pay.
                 if !is_cancelled {
                     page.open.extend(open(visitor, line).await?);
@@ -265,12 +256,7 @@ pub async fn show(
 /// Removes the orders of archived events that are past, and returns them by date. Asking for each of these events would load its file.
 ///
 /// Events without a date, and cancelled ones that are still to come, are shown as if they were live.
-fn take_archived(
-    language: Language,
-    now: Timestamp,
-    orders: &mut OrderList,
-    tickets: &TicketList,
-) -> Vec<Past> {
+fn take_archived(language: Language, now: Timestamp, orders: &mut OrderList, tickets: &TicketList) -> Vec<Past> {
     let events = orders
         .archived_events
         .iter()
@@ -290,11 +276,7 @@ fn take_archived(
     let lines = past.into_iter().map(|(event, id)| Past {
         id,
         name: event.name.clone(),
-        when: event_time(
-            language,
-            event.starts_at.as_deref(),
-            event.time_zone.as_deref(),
-        ),
+        when: event_time(language, event.starts_at.as_deref(), event.time_zone.as_deref()),
     });
     lines.collect()
 }
@@ -305,10 +287,7 @@ fn received(orders: &OrderList, tickets: &TicketList) -> Vec<OrderSummary> {
     let valid = tickets.tickets.iter();
     for ticket in valid.filter(|ticket| ticket.state() == TicketState::Valid) {
         let known = orders.orders.iter().chain(&found);
-        if !known
-            .into_iter()
-            .any(|order| order.order_id == ticket.order_id)
-        {
+        if !known.into_iter().any(|order| order.order_id == ticket.order_id) {
             found.push(OrderSummary {
                 order_id: ticket.order_id.clone(),
                 event_id: ticket.event_id.clone(),
@@ -360,17 +339,11 @@ async fn facts_of(visitor: &Visitor, id: &str) -> Result<Option<EventFacts>, Ref
 }
 
 fn is_over(state: OrderState) -> bool {
-    matches!(
-        state,
-        OrderState::Expired | OrderState::Cancelled | OrderState::Failed
-    )
+    matches!(state, OrderState::Expired | OrderState::Cancelled | OrderState::Failed)
 }
 
 /// The events of the orders, except deleted ones.
-async fn events(
-    caller: &Caller,
-    orders: &OrderList,
-) -> Result<BTreeMap<String, EventView>, Refusal> {
+async fn events(caller: &Caller, orders: &OrderList) -> Result<BTreeMap<String, EventView>, Refusal> {
     let mut events = BTreeMap::new();
     for order in &orders.orders {
         if !events.contains_key(&order.event_id) {
@@ -403,11 +376,9 @@ async fn open(visitor: &Visitor, line: &Line<'_>) -> Result<Option<OpenOrder>, R
     let awaits_transfer = order.state() == OrderState::Pending && order.bank_transfer.is_some();
     let (state, until, button) = match order.state() {
         _ if awaits_transfer => (b.state, order.held_until.as_deref(), b.show),
-        OrderState::Pending if order.price.amount == 0 => (
-            t.order_unconfirmed,
-            order.held_until.as_deref(),
-            t.continue_order,
-        ),
+        OrderState::Pending if order.price.amount == 0 => {
+            (t.order_unconfirmed, order.held_until.as_deref(), t.continue_order)
+        }
         OrderState::Pending => (t.order_pending, order.held_until.as_deref(), t.to_payment),
         OrderState::ActionRequired => {
             let until = order.action.as_ref().map(|action| &*action.until);
@@ -423,10 +394,7 @@ async fn open(visitor: &Visitor, line: &Line<'_>) -> Result<Option<OpenOrder>, R
         place: seat.place().cloned(),
         section: match seat.standing_count() {
             Some(count) if count > 1 => counted_name(line.event, seat.section(), count.into()),
-            _ => line
-                .event
-                .label(seat.area().unwrap_or(seat.section()))
-                .to_owned(),
+            _ => line.event.label(seat.area().unwrap_or(seat.section())).to_owned(),
         },
     });
     Ok(Some(OpenOrder {
@@ -446,18 +414,12 @@ async fn open(visitor: &Visitor, line: &Line<'_>) -> Result<Option<OpenOrder>, R
 
 async fn evening(visitor: &Visitor, line: &Line<'_>) -> Result<Evening, Refusal> {
     let plates = plates(PageTexts::of(visitor.language), line);
-    let takes_donations = line
-        .event
-        .areas
-        .iter()
-        .any(|it| it.kind == AreaKind::Donation);
+    let takes_donations = line.event.areas.iter().any(|it| it.kind == AreaKind::Donation);
     let is_donation = if !line.tickets.is_empty() {
         (line.valid_tickets()).all(|it| is_donation(line.event, &it.section))
     } else if takes_donations {
         // The newest orders have no tickets in the list yet.
-        order(visitor, &line.id)
-            .await?
-            .is_some_and(|it| is_only_donation(&it))
+        order(visitor, &line.id).await?.is_some_and(|it| is_only_donation(&it))
     } else {
         false
     };
@@ -479,8 +441,7 @@ async fn returned(visitor: &Visitor, line: &Line<'_>) -> Result<Returned, Refusa
     let t = PageTexts::of(visitor.language);
     let order = order(visitor, &line.id).await?;
     let is_cancelled = line.event.sale() == SaleState::Cancelled;
-    let is_donated = !line.tickets.is_empty()
-        && (line.tickets.iter()).all(|it| is_donation(line.event, &it.section));
+    let is_donated = !line.tickets.is_empty() && (line.tickets.iter()).all(|it| is_donation(line.event, &it.section));
     let is_exchanged = order.as_ref().is_some_and(|order| order.exchanged);
     let has_failed = order.as_ref().is_some_and(OrderView::has_payment_bounced);
     let money = order.map(|order| refunds::of_ended_order(visitor.language, &order, is_cancelled));
@@ -527,10 +488,7 @@ fn plates(t: &'static PageTexts, line: &Line<'_>) -> Vec<Plate> {
         letter: letter_of(line.event, section),
         place: None,
         section: match count {
-            1 => line
-                .event
-                .label(product_name(line.event, section))
-                .to_owned(),
+            1 => line.event.label(product_name(line.event, section)).to_owned(),
             count => counted_name(line.event, section, count),
         },
     });

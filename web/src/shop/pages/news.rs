@@ -84,20 +84,12 @@ pub fn save(visitor: &Visitor, form: &Form) {
 ///
 /// # Errors
 /// The buyer has removed the tick, and a pending consent may remain. The order must not be paid then.
-pub async fn carry(
-    visitor: &Visitor,
-    headers: &HeaderMap,
-    order: &str,
-    form: &Form,
-) -> Result<(), Refusal> {
+pub async fn carry(visitor: &Visitor, headers: &HeaderMap, order: &str, form: &Form) -> Result<(), Refusal> {
     let Some(event) = text::parse_id(form.get("news_event")) else {
         return Ok(());
     };
     let (cookies, name) = (visitor.shop.cookies(), cookie_name(&text::id(event)));
-    let (before, now) = (
-        cookies.read(headers, &name).unwrap_or_default(),
-        form.get("news"),
-    );
+    let (before, now) = (cookies.read(headers, &name).unwrap_or_default(), form.get("news"));
     if before == now {
         return Ok(());
     }
@@ -151,9 +143,7 @@ fn ticked(form: &Form) -> Option<ConsentRequest> {
 async fn send(caller: &Caller, consent: &Consent) -> Result<(), Refusal> {
     match consent {
         Consent::Now(event, request) => caller.send(calls::news_consent_give(event, request)).await,
-        Consent::WithOrder(order, request) => {
-            caller.send(calls::order_news_consent(order, request)).await
-        }
+        Consent::WithOrder(order, request) => caller.send(calls::order_news_consent(order, request)).await,
     }
 }
 

@@ -82,19 +82,10 @@ pub(super) async fn page(
     let choice = match Vec::from_iter(upcoming(tour, now))[..] {
         _ if purchases.count() >= tour.max_per_buyer.into() => Choice::LimitReached,
         [night] => {
-            let button = (
-                format!("/e/{}/seats", night.event_id),
-                t.choose(&room.event),
-            );
+            let button = (format!("/e/{}/seats", night.event_id), t.choose(&room.event));
             Choice::One(Stock::Phase(phase).seats(language, night).map(|_| button))
         }
-        _ => Choice::Nights(NightList::choice(
-            visitor,
-            &room.event,
-            tour,
-            phase,
-            &purchases.unpaid,
-        )),
+        _ => Choice::Nights(NightList::choice(visitor, &room.event, tour, phase, &purchases.unpaid)),
     };
     let until = status.admitted_until.as_deref().and_then(text::parse_time);
     let frame = visitor.frame(&phase.name).with_script("order.js");
@@ -125,8 +116,7 @@ impl Allowance {
         let has_circles = purchases.owned.is_some() && limit <= CIRCLES_MAX;
         let (owned, count) = (purchases.owned.iter().flatten(), purchases.count());
         let of_night = |(night, count): &(&NightView, usize)| {
-            let day =
-                start(night).map_or_else(|| night.name.clone(), |it| it.short_date(language, year));
+            let day = start(night).map_or_else(|| night.name.clone(), |it| it.short_date(language, year));
             fill(r.tickets_for, &[&count.to_string(), &day])
         };
         Self {

@@ -5,9 +5,7 @@
 use std::collections::BTreeMap;
 
 use api_types::accounts::{MeView, ProfileChange};
-use api_types::after_sale::{
-    AcceptRequest, AcceptedTicket, OfferLinkQuery, OfferPreview, OfferView, OfferedTickets,
-};
+use api_types::after_sale::{AcceptRequest, AcceptedTicket, OfferLinkQuery, OfferPreview, OfferView, OfferedTickets};
 use api_types::client::calls;
 use api_types::problem::Code;
 use askama::Template;
@@ -25,8 +23,7 @@ use crate::shop::event_facts::EventFacts;
 use crate::shop::format::deadline;
 use crate::shop::own_path::encode;
 use crate::shop::{
-    Caller, Failure, Form, Frame, PageResult, Params, Refusal, Visitor, private_html,
-    private_html_with, redirect,
+    Caller, Failure, Form, Frame, PageResult, Params, Refusal, Visitor, private_html, private_html_with, redirect,
 };
 use crate::texts::{AccountTexts, OfferTexts};
 
@@ -130,9 +127,8 @@ async fn groups(visitor: &Visitor, own: Option<&MeView>) -> Result<Vec<Group>, F
             facts: EventFacts::of(language, &event),
             holders: Holders::of_offers(language, &event, &offers, name),
             // A house's domain can only add a missing name.
-            own_name: (!asks_for_names(&event)
-                && (visitor.shop.domain.is_none() || name.is_none_or(str::is_empty)))
-            .then(|| name.unwrap_or_default().to_owned()),
+            own_name: (!asks_for_names(&event) && (visitor.shop.domain.is_none() || name.is_none_or(str::is_empty)))
+                .then(|| name.unwrap_or_default().to_owned()),
             tickets: offers.into_iter().map(ticket).collect(),
         });
     }
@@ -165,8 +161,7 @@ impl OffersPage {
         if visitor.is_signed_in() || token.is_empty() {
             let own = own_profile(visitor.person()?).await?;
             page.groups = groups(visitor, own.as_ref()).await?;
-            page.signed_in_as =
-                own.map_or(String::new(), |own| fill(o.signed_in_as, &[&own.email]));
+            page.signed_in_as = own.map_or(String::new(), |own| fill(o.signed_in_as, &[&own.email]));
         }
         if token.is_empty() {
             return Ok(page);
@@ -181,11 +176,7 @@ impl OffersPage {
     }
 
     /// Adds the message for the transfer's recipient, and the preview for any other visitor.
-    async fn add_transfer(
-        &mut self,
-        visitor: &Visitor,
-        transfer: OfferPreview,
-    ) -> Result<(), Failure> {
+    async fn add_transfer(&mut self, visitor: &Visitor, transfer: OfferPreview) -> Result<(), Failure> {
         let call = calls::event_show(&transfer.event_id);
         let event = visitor.caller().send(call).await?;
         self.frame = visitor.frame(self.o.title).of_event(&visitor.shop, &event);

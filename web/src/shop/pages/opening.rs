@@ -27,13 +27,7 @@ pub async fn closing(visitor: &Visitor, Id(id): Id) -> PageResult {
     file(visitor, &room, "closing", title, at)
 }
 
-fn file(
-    visitor: &Visitor,
-    room: &Room,
-    name: &str,
-    title: Message<1>,
-    at: Option<&str>,
-) -> PageResult {
+fn file(visitor: &Visitor, room: &Room, name: &str, title: Message<1>, at: Option<&str>) -> PageResult {
     let (shop, id, event) = (&visitor.shop, &room.id, &room.event);
     let at = at.and_then(text::parse_time).ok_or(Failure::NotFound)?;
     let path = if room.phase.is_some() { "/queue" } else { "" };
@@ -41,9 +35,7 @@ fn file(
     let entry = Entry {
         uid: format!("{name}-{id}"),
         title: fill(title, &[&room.name()]),
-        place: page.map_or(shop.config.name.to_string(), |url| {
-            format!("{url}/e/{id}{path}")
-        }),
+        place: page.map_or(shop.config.name.to_string(), |url| format!("{url}/e/{id}{path}")),
         description: String::new(),
         starts_at_ms: at.0,
         ends_at_ms: None,

@@ -24,9 +24,7 @@ use super::code::{is_about_code, mark_removed};
 use super::current_order::{self, CurrentOrder};
 use super::order_query::{OrderQuery, Reason};
 use super::tickets::{self, Showing};
-use super::{
-    bank_transfer, changed_reservation, holders, late_entries, news, order_over, payment_return,
-};
+use super::{bank_transfer, changed_reservation, holders, late_entries, news, order_over, payment_return};
 use crate::shop::areas::is_only_donation;
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::event_facts::EventFacts;
@@ -35,8 +33,7 @@ use crate::shop::own_path::encode;
 use crate::shop::texts::fill;
 use crate::shop::visitor::ProviderOrigins;
 use crate::shop::{
-    Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Shop, Visitor,
-    private_html, redirect,
+    Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Shop, Visitor, private_html, redirect,
 };
 use crate::texts::{DonationTexts, PageTexts};
 
@@ -94,12 +91,7 @@ pub struct SeatLine {
     pub price: String,
 }
 
-pub async fn show(
-    visitor: &Visitor,
-    Id(id): Id,
-    Params(query): Params<OrderQuery>,
-    headers: HeaderMap,
-) -> PageResult {
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<OrderQuery>, headers: HeaderMap) -> PageResult {
     let shop = &visitor.shop;
     if query.back.is_some()
         && let Some(onward) = payment_return::onward(visitor, &id, &headers)?
@@ -143,9 +135,7 @@ pub async fn show(
     }
     match order.state() {
         // What was paid is on the way back, or will be.
-        OrderState::Pending | OrderState::Paid | OrderState::Processing
-            if event.sale() == SaleState::Cancelled =>
-        {
+        OrderState::Pending | OrderState::Paid | OrderState::Processing if event.sale() == SaleState::Cancelled => {
             Ok(order_over::page(visitor, &order, &event, Vec::new()).await?)
         }
         // The order has its money from the sale on, so this is a refund that is pending or owed.
@@ -155,16 +145,11 @@ pub async fn show(
         OrderState::Pending => {
             let is_online = matches!(
                 query.reason,
-                Some(
-                    Reason::Online | Reason::WrongName | Reason::Unanswered | Reason::EventChanged
-                )
+                Some(Reason::Online | Reason::WrongName | Reason::Unanswered | Reason::EventChanged)
             );
             match &order.bank_transfer {
                 Some(transfer) if !is_online || order.attempts_left == 0 => {
-                    Box::pin(bank_transfer::page(
-                        visitor, &order, transfer, &event, &query,
-                    ))
-                    .await
+                    Box::pin(bank_transfer::page(visitor, &order, transfer, &event, &query)).await
                 }
                 _ => checkout(visitor, &order, &event, &query, &headers, None).await,
             }
@@ -198,8 +183,7 @@ pub async fn show(
         _ => {
             let is_expired = order.state() == OrderState::Expired;
             if (is_expired || order.state() == OrderState::Cancelled)
-                && let Some(successor) =
-                    changed_reservation::redirection(caller, &id, is_expired).await
+                && let Some(successor) = changed_reservation::redirection(caller, &id, is_expired).await
             {
                 return Ok(successor);
             }
@@ -268,11 +252,7 @@ fn confirm(visitor: &Visitor, order: &OrderView, event: &EventView) -> Response 
     let (title, more, go) = if is_redirect {
         (t.redirect_title, redirect_more.to_owned(), t.redirect_go)
     } else {
-        (
-            t.confirm_title,
-            fill(confirm_more, &[&until.to_string()]),
-            t.confirm_go,
-        )
+        (t.confirm_title, fill(confirm_more, &[&until.to_string()]), t.confirm_go)
     };
     let frame = visitor.frame(title).of_event(&visitor.shop, event);
     let frame = frame.with_script("order.js");
@@ -335,16 +315,11 @@ pub fn lines(language: Language, order: &OrderView, event: &EventView) -> Vec<Se
         },
         section: match seat.place() {
             Some(place) => described(place),
-            None => event
-                .label(seat.area().unwrap_or(seat.section()))
-                .to_owned(),
+            None => event.label(seat.area().unwrap_or(seat.section())).to_owned(),
         },
         ticket_type: seat.ticket_type().map(str::to_owned),
         type_label: t
-            .type_label(
-                seat.ticket_type().map(|it| event.label(it)),
-                seat.is_complimentary(),
-            )
+            .type_label(seat.ticket_type().map(|it| event.label(it)), seat.is_complimentary())
             .filter(|_| !seat.is_extra()),
         types: Vec::new(),
         count: seat.ticket_count(),
@@ -358,12 +333,7 @@ pub fn lines(language: Language, order: &OrderView, event: &EventView) -> Vec<Se
 }
 
 /// Sets the ticket types that the form contains. Returns the new price in minor units; `None` if the form has no types.
-async fn choose_types(
-    visitor: &Visitor,
-    headers: &HeaderMap,
-    id: &str,
-    form: &Form,
-) -> Result<Option<u64>, Refusal> {
+async fn choose_types(visitor: &Visitor, headers: &HeaderMap, id: &str, form: &Form) -> Result<Option<u64>, Refusal> {
     let types = form.list("type");
     if types.is_empty() {
         return Ok(None);
@@ -408,10 +378,7 @@ async fn link_target(visitor: &Visitor, id: &str, action: &str) -> Result<Option
         "account" => {
             let call = calls::event_show(&event().await?.event_id);
             let event = visitor.caller().send(call).await?;
-            visitor
-                .frame("")
-                .of_event(&visitor.shop, &event)
-                .link("/account")
+            visitor.frame("").of_event(&visitor.shop, &event).link("/account")
         }
         _ => return Ok(None),
     }))
@@ -429,11 +396,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderMap) 
     }
     let price = match choose_types(visitor, &headers, &id, &form).await {
         Ok(price) => price,
-        Err(refusal)
-            if refusal
-                .text("field")
-                .is_some_and(|it| it.starts_with("types[")) =>
-        {
+        Err(refusal) if refusal.text("field").is_some_and(|it| it.starts_with("types[")) => {
             return Ok(redirect(&format!("{own}?retired_type=true")));
         }
         Err(refusal) if refusal.is(Code::ADULT_NEEDED) => {
@@ -469,10 +432,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderMap) 
     let has_new_code = !code.is_empty() && code != form.get("refused_code").trim();
     let next = link_target(visitor, &id, form.get("action")).await?;
     if next.is_some() || form.get("action") == "others" {
-        if has_new_code
-            && let ControlFlow::Break(page) =
-                use_code(visitor, &headers, &id, &form, &again).await?
-        {
+        if has_new_code && let ControlFlow::Break(page) = use_code(visitor, &headers, &id, &form, &again).await? {
             return Ok(page);
         }
         return match next {
@@ -491,13 +451,9 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderMap) 
         (action, _) => action,
     };
     match action {
-        action @ ("credit" | "no_credit") => {
-            super::credit::act(caller, &id, action == "credit", &again).await
-        }
+        action @ ("credit" | "no_credit") => super::credit::act(caller, &id, action == "credit", &again).await,
         // The buyer pays only the price that the page has shown.
-        "pay" | "transfer"
-            if price.is_some_and(|price| price.to_string() != form.get("amount")) =>
-        {
+        "pay" | "transfer" if price.is_some_and(|price| price.to_string() != form.get("amount")) => {
             Ok(redirect(&format!("{own}?new_price=true")))
         }
         "pay" => {
@@ -508,33 +464,22 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderMap) 
             let request = PayRequest {
                 payment_method: method.map(str::to_owned),
                 account: Some(form.get("account").to_owned()).filter(|it| !it.is_empty()),
-                price: amount.map(|amount| ExpectedPrice {
-                    amount,
-                    currency: None,
-                }),
+                price: amount.map(|amount| ExpectedPrice { amount, currency: None }),
             };
             let call = calls::order_pay(&id, &request).key(form.get("key"));
             match caller.send(call).await {
                 // The order costs something by now, and its page asks for a card.
-                Err(refusal) if method.is_none() && refusal.is(Code::BODY_INVALID) => {
-                    Ok(redirect(&own))
-                }
+                Err(refusal) if method.is_none() && refusal.is(Code::BODY_INVALID) => Ok(redirect(&own)),
                 Err(refusal) if refusal.is(Code::PAYMENT_ACCOUNT_UNAVAILABLE) => {
                     Ok(redirect(&format!("{own}?other_account=true#account")))
                 }
                 Err(refusal) if refusal.is(Code::ANSWERS_MISSING) => {
                     Ok(redirect(&format!("{own}?unanswered=true#holders")))
                 }
-                Err(refusal) if refusal.is(Code::ADULT_NEEDED) => {
-                    Ok(redirect(&format!("{own}?adult_needed=true")))
-                }
-                Err(refusal) if refusal.is(Code::PRICE_CHANGED) => {
-                    Ok(redirect(&format!("{own}?new_price=true")))
-                }
+                Err(refusal) if refusal.is(Code::ADULT_NEEDED) => Ok(redirect(&format!("{own}?adult_needed=true"))),
+                Err(refusal) if refusal.is(Code::PRICE_CHANGED) => Ok(redirect(&format!("{own}?new_price=true"))),
                 // The checkout explains it, and offers another card.
-                Err(refusal)
-                    if refusal.is(Code::PAYMENT_DECLINED) && form.get("online") == "true" =>
-                {
+                Err(refusal) if refusal.is(Code::PAYMENT_DECLINED) && form.get("online") == "true" => {
                     Ok(redirect(&format!("{own}?online=true")))
                 }
                 paid => {
@@ -580,13 +525,7 @@ async fn find_others(visitor: &Visitor, headers: HeaderMap, id: &str, form: &For
 }
 
 /// The answer to a form whose entries the order has refused. If it has ended, they are kept for the next attempt.
-async fn not_saved(
-    visitor: &Visitor,
-    headers: &HeaderMap,
-    id: &str,
-    form: &Form,
-    refusal: Refusal,
-) -> PageResult {
+async fn not_saved(visitor: &Visitor, headers: &HeaderMap, id: &str, form: &Form, refusal: Refusal) -> PageResult {
     if refusal.is_any(&[Code::HOLD_EXPIRED, Code::ORDER_OVER, Code::ORDER_UNKNOWN])
         && let Some(event) = late_entries::keep(visitor, headers, id, form).await?
         && refusal.is(Code::ORDER_UNKNOWN)

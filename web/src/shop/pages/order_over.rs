@@ -68,9 +68,7 @@ pub async fn page(
     let is_refunded = (order.money.as_ref()).is_some_and(|money| money.returned.amount > 0);
     let (title, explanation) = match order.state() {
         _ if order.exchanged => (t.exchanged, t.tickets_void),
-        OrderState::Pending | OrderState::Cancelled if is_cancelled => {
-            (t.is_cancelled, t.cancelled_more)
-        }
+        OrderState::Pending | OrderState::Cancelled if is_cancelled => (t.is_cancelled, t.cancelled_more),
         OrderState::Refunded | OrderState::Paid | OrderState::Processing if is_cancelled => {
             (t.is_cancelled, t.tickets_void)
         }
@@ -139,9 +137,7 @@ pub async fn page(
         },
         key: shop.new_key(),
         receipts: match order.state() {
-            OrderState::Refunded | OrderState::Paid | OrderState::Processing
-                if order.price.amount > 0 =>
-            {
+            OrderState::Refunded | OrderState::Paid | OrderState::Processing if order.price.amount > 0 => {
                 format!("/o/{}/receipts", order.order_id)
             }
             _ => String::new(),
@@ -161,12 +157,7 @@ fn rows(places: Vec<PlaceView>) -> Vec<(String, Vec<String>)> {
     rows
 }
 
-async fn state_of(
-    visitor: &Visitor,
-    order: &OrderView,
-    event: &EventView,
-    seats: &[String],
-) -> Result<Seats, Refusal> {
+async fn state_of(visitor: &Visitor, order: &OrderView, event: &EventView, seats: &[String]) -> Result<Seats, Refusal> {
     let paused_until = order.paused_until.as_deref().and_then(text::parse_time);
     if let Some(until) = paused_until {
         return Ok(Seats::Paused(until));
@@ -192,12 +183,7 @@ async fn state_of(
     Ok(Seats::Free)
 }
 
-async fn are_free(
-    visitor: &Visitor,
-    event: &EventView,
-    sections: &[&str],
-    seats: &[String],
-) -> Result<bool, Refusal> {
+async fn are_free(visitor: &Visitor, event: &EventView, sections: &[&str], seats: &[String]) -> Result<bool, Refusal> {
     for section in sections {
         let query = SeatQuery {
             section: Some((*section).to_owned()),

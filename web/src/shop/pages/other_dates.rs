@@ -34,11 +34,7 @@ impl OtherDates {
     pub fn new(language: Language, links: Vec<DateLink>, has_room: bool) -> Option<Self> {
         let title = PageTexts::of(language).other_dates;
         let is_open = has_room && links.len() <= UNFOLDED_MAX;
-        (!links.is_empty()).then_some(Self {
-            title,
-            links,
-            is_open,
-        })
+        (!links.is_empty()).then_some(Self { title, links, is_open })
     }
 }
 
@@ -53,12 +49,7 @@ pub struct DateLink {
 
 impl DateLink {
     /// The label has the date's name and venue if they differ from those that the page shows.
-    pub fn new(
-        language: Language,
-        year: i16,
-        date: &EventSummary,
-        [name, venue]: [&str; 2],
-    ) -> Self {
+    pub fn new(language: Language, year: i16, date: &EventSummary, [name, venue]: [&str; 2]) -> Self {
         let zone = date.time_zone.as_deref().unwrap_or_default();
         let starts_at = date.starts_at.as_deref().and_then(text::parse_time);
         let parts = [
@@ -76,11 +67,7 @@ impl DateLink {
 }
 
 /// The upcoming ones, except the `nights` of the event's tour. `None` also while the node is too busy to list them.
-pub async fn of(
-    visitor: &Visitor,
-    event: &EventView,
-    nights: &[NightView],
-) -> Result<Option<OtherDates>, Refusal> {
+pub async fn of(visitor: &Visitor, event: &EventView, nights: &[NightView]) -> Result<Option<OtherDates>, Refusal> {
     if event.about.starts_at.is_none() {
         return Ok(None);
     }
@@ -95,11 +82,7 @@ pub async fn of(
         .civil_date()
         .year();
     let link = |date| DateLink::new(language, year, date, [&event.name, &event.venue]);
-    Ok(OtherDates::new(
-        language,
-        found.iter().map(link).collect(),
-        true,
-    ))
+    Ok(OtherDates::new(language, found.iter().map(link).collect(), true))
 }
 
 /// The dates other than `event` that have not begun, the next one first.

@@ -18,8 +18,8 @@ use super::ticket_label::{TicketLabel, TicketLabels};
 use super::{LONGEST_PAGE, explained};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::{
-    Caller, Done, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor,
-    private_html, private_html_with, redirect,
+    Caller, Done, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor, private_html,
+    private_html_with, redirect,
 };
 use crate::texts::{PassOnTexts, ResellTexts};
 
@@ -66,8 +66,7 @@ pub async fn held_tickets(caller: &Caller, order: &str) -> Result<Vec<TicketView
             let call = calls::tickets_list().query(&LONGEST_PAGE);
             let all = caller.send(call).await?;
             let received = all.tickets.into_iter();
-            let received = received
-                .filter(|ticket| ticket.order_id == order && ticket.state() == TicketState::Valid);
+            let received = received.filter(|ticket| ticket.order_id == order && ticket.state() == TicketState::Valid);
             received.map(|ticket| ticket.ticket_id).collect()
         }
         Err(refusal) => return Err(refusal),
@@ -104,15 +103,9 @@ pub fn offered_to(language: Language, ticket: &TicketView, zone: &str) -> Option
 }
 
 /// Why the API refuses an offer. What is wrong with a field is said in the page's own words.
-fn refused(
-    language: Language,
-    refusal: Refusal,
-    email: &str,
-) -> Result<(StatusCode, String), Failure> {
+fn refused(language: Language, refusal: Refusal, email: &str) -> Result<(StatusCode, String), Failure> {
     let p = PassOnTexts::of(language);
-    let field = refusal
-        .text("field")
-        .filter(|_| refusal.is(Code::FIELD_INVALID));
+    let field = refusal.text("field").filter(|_| refusal.is(Code::FIELD_INVALID));
     let error = match field {
         Some("email") if Address::typed(email).is_ok_and(|it| it.check_deliverable().is_ok()) => {
             p.own_address.to_owned()
@@ -144,9 +137,8 @@ impl PassOnPage {
             label: labels.of(&event, &ticket),
             id: ticket.ticket_id,
         };
-        let (for_sale, others): (Vec<TicketView>, Vec<TicketView>) = tickets
-            .into_iter()
-            .partition(|ticket| ticket.resale.is_some());
+        let (for_sale, others): (Vec<TicketView>, Vec<TicketView>) =
+            tickets.into_iter().partition(|ticket| ticket.resale.is_some());
         let lines = others.into_iter().map(line);
         let (own, offered) = lines.partition(|line| line.offer.is_empty());
         Ok(Self {
@@ -181,14 +173,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let tickets = form.list("ticket");
     if form.get("withdraw").is_empty() && tickets.is_empty() {
         let nothing = PassOnTexts::of(visitor.language).nothing.to_owned();
-        return again(
-            visitor,
-            &id,
-            &form,
-            StatusCode::UNPROCESSABLE_ENTITY,
-            nothing,
-        )
-        .await;
+        return again(visitor, &id, &form, StatusCode::UNPROCESSABLE_ENTITY, nothing).await;
     }
     let (action, call) = match form.get("withdraw") {
         "" => {
@@ -217,13 +202,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
 }
 
 /// The page with what the visitor has typed and chosen, and why it was refused.
-async fn again(
-    visitor: &Visitor,
-    order: &str,
-    form: &Form,
-    status: StatusCode,
-    error: String,
-) -> PageResult {
+async fn again(visitor: &Visitor, order: &str, form: &Form, status: StatusCode, error: String) -> PageResult {
     let mut page = PassOnPage::load(visitor, order).await?;
     page.error = error;
     page.email = form.get("email").to_owned();

@@ -28,11 +28,7 @@ pub fn begun(shop: &Shop, order_id: &str, mut response: Response) -> Response {
 }
 
 /// The redirect to the same page at the house's domain; `None` if the buyer stays.
-pub fn onward(
-    visitor: &Visitor,
-    order_id: &str,
-    headers: &HeaderMap,
-) -> Result<Option<Response>, Failure> {
+pub fn onward(visitor: &Visitor, order_id: &str, headers: &HeaderMap) -> Result<Option<Response>, Failure> {
     let shop = &visitor.shop;
     let stays = !may_lead_on(shop) || shop.cookies().read(headers, COOKIE) == Some(order_id);
     let Some(order) = text::parse_order(order_id).filter(|_| !stays) else {

@@ -18,9 +18,7 @@ pub(super) fn terms(language: Language, phase: &PhaseView) -> String {
         Access::Everybody => r.for_everybody,
         Access::SharedCode => r.for_shared_code,
         Access::GeneratedCodes | Access::ListedCodes => r.for_single_codes,
-        Access::MemberNumbers if phase.member_checks == [MemberCheck::Email] => {
-            r.for_members_by_address
-        }
+        Access::MemberNumbers if phase.member_checks == [MemberCheck::Email] => r.for_members_by_address,
         Access::MemberNumbers => r.for_members,
         Access::EmailAddresses => r.for_addresses,
     };
@@ -41,10 +39,7 @@ pub(super) fn code_label(r: &TourTexts, phase: &PhaseView) -> Option<&'static st
         Access::SharedCode => Some(r.access_code),
         Access::GeneratedCodes | Access::ListedCodes => Some(r.personal_code),
         Access::MemberNumbers => Some(
-            match (
-                asks_for(MemberCheck::Surname),
-                asks_for(MemberCheck::Postcode),
-            ) {
+            match (asks_for(MemberCheck::Surname), asks_for(MemberCheck::Postcode)) {
                 (true, true) => r.member_with_either,
                 (true, false) => r.member_with_surname,
                 (false, true) => r.member_with_postcode,
@@ -98,10 +93,7 @@ pub(super) fn button(visitor: &Visitor, phase: &PhaseView) -> &'static str {
 
 /// The phase for a visitor who has not chosen one: a running phase for everybody, or else the first one that can be joined.
 pub(super) fn main_phase(tour: &TourView, now: Timestamp) -> Option<&PhaseView> {
-    let phases = tour
-        .phases
-        .iter()
-        .filter(|it| it.state != PhaseState::Ended);
+    let phases = tour.phases.iter().filter(|it| it.state != PhaseState::Ended);
     phases.min_by_key(|phase| {
         let is_general = phase.state == PhaseState::Open && phase.access == Access::Everybody;
         (is_closed_ballot(phase, now), !is_general)

@@ -52,11 +52,7 @@ pub struct Answer {
 }
 
 /// Sends the browser to the provider.
-pub async fn begin(
-    visitor: &Visitor,
-    Path(id): Path<String>,
-    Params(query): Params<LoginQuery>,
-) -> PageResult {
+pub async fn begin(visitor: &Visitor, Path(id): Path<String>, Params(query): Params<LoginQuery>) -> PageResult {
     let shop = &visitor.shop;
     let provider = find(shop, &id)?;
     let pending = Pending {

@@ -30,8 +30,8 @@ use super::{night_choice, signin};
 use crate::shop::format::number;
 use crate::shop::texts::{ProblemText, fill, problem_text};
 use crate::shop::{
-    Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor, invalid_form,
-    private_html, redirect,
+    Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor, invalid_form, private_html,
+    redirect,
 };
 use crate::texts::{AccountTexts, ConsentTexts, DrawTexts, PageTexts, TourTexts};
 
@@ -197,11 +197,7 @@ async fn join_as(visitor: &Visitor, caller: &Caller, id: &str, form: &Form) -> P
         joined => joined?,
     };
     news::save(visitor, form);
-    let asked = if news::was_offered(form) {
-        "?news=asked"
-    } else {
-        ""
-    };
+    let asked = if news::was_offered(form) { "?news=asked" } else { "" };
     let mut response = redirect(&format!("/e/{id}/queue{asked}"));
     room::write_token(visitor, id, &joined.queue_token, &mut response);
     Unverified::remove(&visitor.shop, id, &mut response);
@@ -218,9 +214,7 @@ async fn refused(visitor: &Visitor, id: &str, form: &Form, refusal: Refusal) -> 
         }
         None => return Err(refusal.into()),
         Some(phase) => match entrance(visitor, &room, phase, form.get("code").trim()) {
-            View::Entrance(entrance) => {
-                View::Entrance(Box::new(entrance.refused(visitor, phase, &refusal)))
-            }
+            View::Entrance(entrance) => View::Entrance(Box::new(entrance.refused(visitor, phase, &refusal))),
             over => over,
         },
     };
@@ -260,12 +254,7 @@ pub(super) async fn challenge_page(
     Ok(challenge::page(visitor, refusal, why, fields))
 }
 
-pub(super) async fn refused_address(
-    visitor: &Visitor,
-    event: &str,
-    email: &str,
-    message: ProblemText,
-) -> PageResult {
+pub(super) async fn refused_address(visitor: &Visitor, event: &str, email: &str, message: ProblemText) -> PageResult {
     let room = Room::load(visitor, event).await?;
     let view = View::Address(email.to_owned(), Some(message));
     Ok(invalid_form(&QueuePage::new(visitor, &room, view)))
@@ -288,12 +277,7 @@ pub struct QueueQuery {
     code: String,
 }
 
-pub async fn show(
-    visitor: &Visitor,
-    Id(id): Id,
-    Params(query): Params<QueueQuery>,
-    headers: HeaderMap,
-) -> PageResult {
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<QueueQuery>, headers: HeaderMap) -> PageResult {
     let room = Room::load_with_night(visitor, &id, &headers).await?;
     if room.phase.is_none() && (room.event.queue.is_none() || room.opens_at.is_none()) {
         return Ok(redirect(&format!("/e/{id}/seats")));
@@ -333,12 +317,8 @@ pub async fn show(
         }
         let takes_address = room.phase.is_none() || room.verifies_at_turn() && !room.has_ended();
         let view = match (visitor.person(), room.phase()) {
-            (Err(Failure::SignIn { .. }), _) if takes_address => {
-                View::Address(email.unwrap_or_default(), None)
-            }
-            (Ok(_) | Err(Failure::SignIn { .. }), Some(phase)) => {
-                entrance(visitor, &room, phase, &query.code)
-            }
+            (Err(Failure::SignIn { .. }), _) if takes_address => View::Address(email.unwrap_or_default(), None),
+            (Ok(_) | Err(Failure::SignIn { .. }), Some(phase)) => entrance(visitor, &room, phase, &query.code),
             (person, _) => person.map(|_| View::Join)?,
         };
         let d = DrawTexts::of(visitor.language);
@@ -349,11 +329,7 @@ pub async fn show(
             }
             (Some(token), view) if room::is_lost(visitor, token).await => {
                 let can_join = !matches!(view, View::NotRegistered | View::Over(..));
-                let more = if can_join {
-                    d.join_again
-                } else {
-                    d.too_late_to_join
-                };
+                let more = if can_join { d.join_again } else { d.too_late_to_join };
                 Some(ProblemText::new(d.entry_lost, more))
             }
             _ => None,
@@ -371,32 +347,17 @@ pub async fn show(
     let drawn = Drawn::read(visitor, &room, position).await?;
     if position.state() == QueueState::Admitted && !position.sale.is_paused {
         return match room.choice_of_nights() {
-            Some(phase) => {
-                Box::pin(night_choice::page(visitor, &room, phase, position, drawn)).await
-            }
+            Some(phase) => Box::pin(night_choice::page(visitor, &room, phase, position, drawn)).await,
             None => Ok(redirect(&room.turn_path())),
         };
     }
     // A turn that has ended begins again when the queue is empty, and sold tickets can come back.
-    let can_change = !matches!(
-        position.state(),
-        QueueState::Closed | QueueState::NotSelected
-    );
-    let result = Box::pin(BallotResult::of(
-        visitor,
-        &room,
-        position,
-        drawn.position.as_deref(),
-    ))
-    .await;
+    let can_change = !matches!(position.state(), QueueState::Closed | QueueState::NotSelected);
+    let result = Box::pin(BallotResult::of(visitor, &room, position, drawn.position.as_deref())).await;
     let result = result.map(|it| View::Selection(Box::new(it)));
     let stage = result.or_else(|| Registered::of(visitor, &room, position).map(View::Registered));
     let is_queuing = can_change && stage.is_none();
-    let people = if is_queuing {
-        people_of(visitor, &id).await
-    } else {
-        0
-    };
+    let people = if is_queuing { people_of(visitor, &id).await } else { 0 };
     let view = stage.unwrap_or_else(|| view(visitor, &room, position, people));
     let mut page = QueuePage {
         notice: drawn.notice,
@@ -433,10 +394,7 @@ pub async fn show(
         } else {
             (after_ms / 1_000).clamp(REFRESH_S_MIN, REFRESH_S_MAX) as u32
         };
-        page.frame = page
-            .frame
-            .with_script("queue.js")
-            .refreshed_without_scripts(after_s);
+        page.frame = page.frame.with_script("queue.js").refreshed_without_scripts(after_s);
         if position.sale.is_paused {
             page.frame.title = format!("{} · {}", page.d.paused_title, page.frame.title);
         }
@@ -512,11 +470,7 @@ fn view(visitor: &Visitor, room: &Room, position: &QueueStatusAnswer, people: u6
         Some(place) => View::Place(place),
         None if position.draw_at.is_some() => View::Drawing(Awaited {
             draw_at: position.draw_at.clone().unwrap_or_default(),
-            fingerprint: position
-                .roster_root
-                .iter()
-                .flat_map(|root| root.get(..16))
-                .collect(),
+            fingerprint: position.roster_root.iter().flat_map(|root| root.get(..16)).collect(),
         }),
         None => {
             let joined = Some(people).filter(|people| *people > 1);

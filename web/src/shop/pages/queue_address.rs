@@ -62,12 +62,7 @@ impl Unverified {
 }
 
 /// Joins with the address in the form, unless this browser has a position for it: after the draw, a new one would be at the end.
-pub(super) async fn join(
-    visitor: &Visitor,
-    form: &Form,
-    event: &str,
-    headers: &HeaderMap,
-) -> PageResult {
+pub(super) async fn join(visitor: &Visitor, form: &Form, event: &str, headers: &HeaderMap) -> PageResult {
     let email = form.get("email").trim();
     let known = Unverified::read(&visitor.shop, headers, event);
     if let Some(known) = known.filter(|known| known.has_address(email)) {
@@ -81,11 +76,7 @@ pub(super) async fn join(
         email: email.to_owned(),
     };
     let caller = challenge::with_answer(&visitor.shop, visitor.caller(), form);
-    let needs_sign_in = [
-        Code::FORBIDDEN,
-        Code::CLIENT_LIMIT_EXCEEDED,
-        Code::QUEUE_FULL,
-    ];
+    let needs_sign_in = [Code::FORBIDDEN, Code::CLIENT_LIMIT_EXCEEDED, Code::QUEUE_FULL];
     let joined = match caller.send(calls::queue_join_unverified(&request)).await {
         Err(refusal) if challenge::is_demanded(&refusal) => {
             return queue::challenge_page(visitor, &refusal, event, &[("email", email)]).await;
@@ -105,12 +96,7 @@ pub(super) async fn join(
         }
         joined => joined?,
     };
-    Ok(to_waiting_room(
-        &visitor.shop,
-        event,
-        &joined.queue_token,
-        email,
-    ))
+    Ok(to_waiting_room(&visitor.shop, event, &joined.queue_token, email))
 }
 
 fn to_waiting_room(shop: &Shop, event: &str, token: &str, email: &str) -> Response {

@@ -93,10 +93,7 @@ impl GroupNotice {
             notice.note = Some(note);
             return notice;
         }
-        notice.warning = Some((
-            fill(g.affected, &[&entries]),
-            fill(g.affected_more, &[&kept]),
-        ));
+        notice.warning = Some((fill(g.affected, &[&entries]), fill(g.affected_more, &[&kept])));
         if !group.is_verified {
             notice.advice.push((g.verify, None));
         }

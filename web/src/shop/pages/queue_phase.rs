@@ -93,27 +93,17 @@ impl Entrance {
                 title: r.member_used,
                 ..usual
             },
-            (Some(Code::VOUCHER_TRIES_MAX), _) => {
-                ProblemText::new(r.too_many_tries, r.too_many_tries_more)
-            }
+            (Some(Code::VOUCHER_TRIES_MAX), _) => ProblemText::new(r.too_many_tries, r.too_many_tries_more),
             (Some(Code::QUEUE_CLOSED), _) => ProblemText::new(r.phase_sold, ""),
             _ => usual,
         };
-        let needs_address = code == Some(Code::PHASE_CODE_UNKNOWN)
-            && phase.member_checks.contains(&MemberCheck::Email);
+        let needs_address = code == Some(Code::PHASE_CODE_UNKNOWN) && phase.member_checks.contains(&MemberCheck::Email);
         let way_out = match refusal.text("phase_id").zip(refusal.text("phase")) {
             Some((id, name)) => Some((path_with_code(id, &self.code), fill(r.to_phase, &[name]))),
             None if needs_address
-                || refusal.is_any(&[
-                    Code::NOT_ON_LIST,
-                    Code::PHASE_CODE_USED,
-                    Code::MAILBOX_JOINED,
-                ]) =>
+                || refusal.is_any(&[Code::NOT_ON_LIST, Code::PHASE_CODE_USED, Code::MAILBOX_JOINED]) =>
             {
-                Some((
-                    other_account_path(&phase.phase_id),
-                    r.other_account.to_owned(),
-                ))
+                Some((other_account_path(&phase.phase_id), r.other_account.to_owned()))
             }
             None => None,
         };
@@ -148,13 +138,9 @@ pub(super) fn join_as_other_path(room: &str) -> String {
 
 /// The token of a person who has joined in another browser. It is requested only where that cannot add them to the room: without the
 /// code that it needs, or after the registration has closed.
-pub(super) async fn earlier_token(
-    visitor: &Visitor,
-    room: &Room,
-) -> Result<Option<String>, Failure> {
+pub(super) async fn earlier_token(visitor: &Visitor, room: &Room) -> Result<Option<String>, Failure> {
     let is_safe = |phase: &PhaseView| {
-        is_closed_ballot(phase, visitor.shop.now())
-            || phase.access.needs_code() && visitor.is_signed_in()
+        is_closed_ballot(phase, visitor.shop.now()) || phase.access.needs_code() && visitor.is_signed_in()
     };
     if !room.phase().is_some_and(is_safe) {
         return Ok(None);
@@ -202,18 +188,10 @@ pub(super) struct Drawn {
 }
 
 impl Drawn {
-    pub async fn read(
-        visitor: &Visitor,
-        room: &Room,
-        status: &QueueStatusAnswer,
-    ) -> Result<Self, Refusal> {
+    pub async fn read(visitor: &Visitor, room: &Room, status: &QueueStatusAnswer) -> Result<Self, Refusal> {
         let (language, now) = (visitor.language, visitor.shop.now());
-        let has_closed =
-            |phase: &PhaseView| is_closed_ballot(phase, now) || status.queue_position.is_some();
-        let Some(ballot) = room
-            .ballot()
-            .filter(|_| room.phase().is_some_and(has_closed))
-        else {
+        let has_closed = |phase: &PhaseView| is_closed_ballot(phase, now) || status.queue_position.is_some();
+        let Some(ballot) = room.ballot().filter(|_| room.phase().is_some_and(has_closed)) else {
             return Ok(Self::default());
         };
         let call = calls::queue_document(&room.id);

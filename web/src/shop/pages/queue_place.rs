@@ -25,22 +25,14 @@ pub(super) struct Place {
 
 impl Place {
     /// `joined` is the number of people in the room, or 0 if it is not known.
-    pub fn of(
-        language: Language,
-        event: &EventView,
-        status: &QueueStatusAnswer,
-        joined: u64,
-    ) -> Option<Self> {
+    pub fn of(language: Language, event: &EventView, status: &QueueStatusAnswer, joined: u64) -> Option<Self> {
         let (t, r) = (PageTexts::of(language), TourTexts::of(language));
         let (own, ahead) = (status.queue_position?, status.people_ahead.unwrap_or(0));
         let position = number(language, own);
         let (ahead, people) = if ahead == 0 && !status.sale.is_paused {
             (String::new(), t.you_are_next.to_owned())
         } else {
-            (
-                number(language, ahead),
-                fill(t.people_ahead, &[&ahead.to_string()]),
-            )
+            (number(language, ahead), fill(t.people_ahead, &[&ahead.to_string()]))
         };
         Some(Self {
             ahead,
@@ -75,29 +67,18 @@ impl NightsNow {
         let (language, (tour, phase)) = (visitor.language, room.phase.as_ref()?);
         let (r, paused) = (TourTexts::of(language), PageTexts::of(language).paused);
         let nights = Vec::from_iter(upcoming(tour, visitor.shop.now()).map(|night| {
-            let day = start(night)
-                .map_or_else(|| night.name.clone(), |it| it.short_day_of_month(language));
+            let day = start(night).map_or_else(|| night.name.clone(), |it| it.short_day_of_month(language));
             let why_none = Stock::Phase(phase).seats(language, night).err();
             // A pause of the whole phase takes no tickets away.
             let has_seats = available(phase, &night.event_id) > 0;
             let why_none = why_none.filter(|why| !(has_seats && *why == paused));
-            (
-                night.event_id.clone(),
-                format!("{day}, {}", place(night)),
-                why_none,
-            )
+            (night.event_id.clone(), format!("{day}, {}", place(night)), why_none)
         }));
-        let available = nights
-            .iter()
-            .filter(|(.., why_none)| why_none.is_none())
-            .count();
+        let available = nights.iter().filter(|(.., why_none)| why_none.is_none()).count();
         (nights.len() > 1).then(|| Self {
             r,
             phase_id: room.id.clone(),
-            summary: fill(
-                r.some_of,
-                &[&available.to_string(), &nights.len().to_string()],
-            ),
+            summary: fill(r.some_of, &[&available.to_string(), &nights.len().to_string()]),
             nights,
         })
     }

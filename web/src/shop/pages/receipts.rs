@@ -13,8 +13,8 @@ use serde::Deserialize;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::price;
 use crate::shop::{
-    Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor, invalid_form,
-    private_html, redirect,
+    Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor, invalid_form, private_html,
+    redirect,
 };
 use crate::texts::ReceiptTexts;
 
@@ -79,12 +79,7 @@ fn day(language: Language, time: &str, zone: Option<&str>) -> String {
     at.map_or(String::new(), |at| at.date(language))
 }
 
-fn links(
-    language: Language,
-    zone: Option<&str>,
-    loaded: &ReceiptsView,
-    own: &str,
-) -> Vec<ReceiptLine> {
+fn links(language: Language, zone: Option<&str>, loaded: &ReceiptsView, own: &str) -> Vec<ReceiptLine> {
     let r = ReceiptTexts::of(language);
     let line = |(number, receipt): (usize, &ReceiptView)| {
         let query = format!("?document={number}");
@@ -105,9 +100,7 @@ fn links(
             day: day(language, &receipt.issued_at, zone),
             price: price(language, receipt.price.amount, &receipt.price.currency),
             pdf: format!("{own}/receipt.pdf{query}"),
-            xml: receipt
-                .structured
-                .then(|| format!("{own}/receipt.xml{query}")),
+            xml: receipt.structured.then(|| format!("{own}/receipt.xml{query}")),
         }
     };
     let pro_forma = loaded.pro_forma.iter().map(|invoice| ReceiptLine {
@@ -132,31 +125,11 @@ fn fields(r: &'static ReceiptTexts, known: Option<&Address>) -> Vec<Field> {
         has_error: false,
     };
     vec![
-        field(
-            "company",
-            r.name,
-            "organization",
-            value(|known| &known.company),
-        ),
-        field(
-            "address",
-            r.address,
-            "street-address",
-            value(|known| &known.address),
-        ),
-        field(
-            "postcode",
-            r.postcode,
-            "postal-code",
-            value(|known| &known.postcode),
-        ),
+        field("company", r.name, "organization", value(|known| &known.company)),
+        field("address", r.address, "street-address", value(|known| &known.address)),
+        field("postcode", r.postcode, "postal-code", value(|known| &known.postcode)),
         field("town", r.town, "address-level2", value(|known| &known.town)),
-        field(
-            "country",
-            r.country,
-            "country",
-            value(|known| &known.country),
-        ),
+        field("country", r.country, "country", value(|known| &known.country)),
         field(
             "vat_id",
             r.vat_id,
@@ -206,11 +179,7 @@ impl ReceiptsPage {
     }
 }
 
-pub async fn show(
-    visitor: &Visitor,
-    Id(id): Id,
-    Params(query): Params<ReceiptsQuery>,
-) -> PageResult {
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<ReceiptsQuery>) -> PageResult {
     let page = ReceiptsPage::read(visitor, &id).await?;
     Ok(private_html(&ReceiptsPage {
         is_saved: query.saved,

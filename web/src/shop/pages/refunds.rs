@@ -53,8 +53,7 @@ pub fn of_paid_order(language: Language, order: &OrderView) -> String {
         return String::new();
     };
     let (t, money) = (PageTexts::of(language), notice.money);
-    let [paid, returned] =
-        [money.paid, money.refunded()].map(|amount| price(language, amount.0, &notice.currency));
+    let [paid, returned] = [money.paid, money.refunded()].map(|amount| price(language, amount.0, &notice.currency));
     let text = if money.refunded() == Money::ZERO || notice.is_disputed() {
         fill(t.charged, &[&paid])
     } else {

@@ -16,8 +16,8 @@ use super::pass_on::{offered_to, own_tickets};
 use super::ticket_label::{TicketLabel, TicketLabels};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::{
-    Done, Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, form_status,
-    private_html, private_html_with, redirect,
+    Done, Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, form_status, private_html,
+    private_html_with, redirect,
 };
 use crate::texts::{PageTexts, PassOnTexts, ResellTexts};
 
@@ -71,13 +71,13 @@ async fn page(visitor: &Visitor, order: &str, chosen: &[&str]) -> Result<ResellP
     let labels = TicketLabels::load(visitor, order).await?;
     let r = ResellTexts::of(visitor.language);
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
-    let (on_sale, others): (Vec<TicketView>, Vec<TicketView>) = tickets
-        .into_iter()
-        .partition(|ticket| ticket.resale.is_some());
+    let (on_sale, others): (Vec<TicketView>, Vec<TicketView>) =
+        tickets.into_iter().partition(|ticket| ticket.resale.is_some());
     let on_sale = on_sale.into_iter().map(|ticket| Line {
-        fact: ticket.resale.as_ref().map_or(String::new(), |resale| {
-            sale_fact(visitor.language, resale, zone)
-        }),
+        fact: ticket
+            .resale
+            .as_ref()
+            .map_or(String::new(), |resale| sale_fact(visitor.language, resale, zone)),
         is_chosen: false,
         is_being_bought: is_being_bought(&ticket),
         label: labels.of(&event, &ticket),
@@ -135,8 +135,7 @@ async fn page(visitor: &Visitor, order: &str, chosen: &[&str]) -> Result<ResellP
 
 /// Money and credit that go back when a ticket is sold.
 fn brought(ticket: &TicketView) -> [u64; 2] {
-    [&ticket.resale_refund, &ticket.resale_credit]
-        .map(|back| back.as_ref().map_or(0, |back| back.amount))
+    [&ticket.resale_refund, &ticket.resale_credit].map(|back| back.as_ref().map_or(0, |back| back.amount))
 }
 
 pub fn is_being_bought(ticket: &TicketView) -> bool {
@@ -219,10 +218,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
             let amount: u64 = form.parse("refund")?;
             let request = ResaleRequest {
                 ticket_ids: form.list("ticket"),
-                refund: ExpectedPrice {
-                    amount,
-                    currency: None,
-                },
+                refund: ExpectedPrice { amount, currency: None },
             };
             Some(("offer", calls::ticket_resale_create(&request)))
         }

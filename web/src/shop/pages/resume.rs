@@ -23,11 +23,7 @@ pub struct ResumeQuery {
     to: String,
 }
 
-pub async fn show(
-    visitor: &Visitor,
-    Params(query): Params<ResumeQuery>,
-    headers: HeaderMap,
-) -> PageResult {
+pub async fn show(visitor: &Visitor, Params(query): Params<ResumeQuery>, headers: HeaderMap) -> PageResult {
     visitor.person()?;
     let Some(pending) = PendingForm::read(visitor.shop.cookies(), &headers, &query.to) else {
         return Ok(redirect(own_path(&query.to)));

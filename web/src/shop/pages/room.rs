@@ -42,11 +42,7 @@ impl Room {
     }
 
     /// The nights of a phase include the unlisted one through whose link the visitor has come.
-    pub async fn load_with_night(
-        visitor: &Visitor,
-        id: &str,
-        headers: &HeaderMap,
-    ) -> Result<Self, Failure> {
+    pub async fn load_with_night(visitor: &Visitor, id: &str, headers: &HeaderMap) -> Result<Self, Failure> {
         let caller = visitor.caller();
         if !is_phase(&visitor.shop, id) {
             let event = caller.send(calls::event_show(id)).await?;
@@ -94,11 +90,7 @@ impl Room {
     pub fn verifies_at_turn(&self) -> bool {
         match self.phase() {
             Some(phase) => phase.verify_at_turn,
-            None => self
-                .event
-                .queue
-                .as_ref()
-                .is_some_and(|it| it.verify_at_turn),
+            None => self.event.queue.as_ref().is_some_and(|it| it.verify_at_turn),
         }
     }
 
@@ -183,10 +175,7 @@ pub(super) fn remember_night(visitor: &Visitor, night: &EventView) {
 }
 
 /// `None` also if the night has been deleted.
-async fn tour_of_remembered_night(
-    visitor: &Visitor,
-    headers: &HeaderMap,
-) -> Result<Option<TourView>, Refusal> {
+async fn tour_of_remembered_night(visitor: &Visitor, headers: &HeaderMap) -> Result<Option<TourView>, Refusal> {
     let night = visitor.shop.cookies().read(headers, NIGHT_COOKIE);
     let Some(night) = night.and_then(text::parse_id).map(text::id) else {
         return Ok(None);
@@ -211,22 +200,13 @@ fn cookie_name(visitor: &Visitor, room: &str, is_phase: bool) -> String {
     }
 }
 
-fn read_token<'a>(
-    visitor: &Visitor,
-    headers: &'a HeaderMap,
-    room: &str,
-    is_phase: bool,
-) -> Option<&'a str> {
+fn read_token<'a>(visitor: &Visitor, headers: &'a HeaderMap, room: &str, is_phase: bool) -> Option<&'a str> {
     let cookies = visitor.shop.cookies();
     cookies.read(headers, &cookie_name(visitor, room, is_phase))
 }
 
 /// The token of an event's own waiting room.
-pub(super) fn own_token<'a>(
-    visitor: &Visitor,
-    headers: &'a HeaderMap,
-    event: &str,
-) -> Option<&'a str> {
+pub(super) fn own_token<'a>(visitor: &Visitor, headers: &'a HeaderMap, event: &str) -> Option<&'a str> {
     read_token(visitor, headers, event, false)
 }
 
@@ -238,15 +218,10 @@ pub(super) fn write_token(visitor: &Visitor, room: &str, token: &str, response: 
 }
 
 /// `None` if the token is invalid: then the visitor joins again.
-pub(super) async fn position(
-    visitor: &Visitor,
-    token: &str,
-) -> Result<Option<QueueStatusAnswer>, Refusal> {
+pub(super) async fn position(visitor: &Visitor, token: &str) -> Result<Option<QueueStatusAnswer>, Refusal> {
     let caller = visitor.caller().with_token(token);
     match caller.send(calls::queue_status()).await {
-        Err(refusal) if refusal.is_any(&[Code::UNAUTHENTICATED, Code::QUEUE_TOKEN_INVALID]) => {
-            Ok(None)
-        }
+        Err(refusal) if refusal.is_any(&[Code::UNAUTHENTICATED, Code::QUEUE_TOKEN_INVALID]) => Ok(None),
         position => position.map(Some),
     }
 }
@@ -281,10 +256,7 @@ pub(super) async fn joined_phases<'a>(
 }
 
 /// The token of a person who has joined a phase before. The caller makes sure that a request without a code cannot add them to it.
-pub(super) async fn existing_token(
-    person: &Caller,
-    phase: &str,
-) -> Result<Option<String>, Refusal> {
+pub(super) async fn existing_token(person: &Caller, phase: &str) -> Result<Option<String>, Refusal> {
     let call = calls::queue_join().query(&JoinQuery {
         event_id: phase.to_owned(),
         code: None,
@@ -353,18 +325,12 @@ pub(super) struct PhaseAdmission<'a> {
 
 impl<'a> PhaseAdmission<'a> {
     /// Of two phases that have admitted the visitor, the one counts that is not paused and has more seats of the night.
-    pub async fn of(
-        visitor: &Visitor,
-        headers: &'a HeaderMap,
-        night: &str,
-    ) -> Result<Self, Refusal> {
+    pub async fn of(visitor: &Visitor, headers: &'a HeaderMap, night: &str) -> Result<Self, Refusal> {
         let tour = visitor.caller().send(calls::tour_show(night)).await?;
         let (mut joined, mut ended) = (Vec::new(), None);
         for JoinedPhase { phase, status } in joined_phases(visitor, headers, &tour).await? {
             match status.state() {
-                QueueState::Admitted | QueueState::Waiting | QueueState::Expired => {
-                    joined.push((phase, status))
-                }
+                QueueState::Admitted | QueueState::Waiting | QueueState::Expired => joined.push((phase, status)),
                 QueueState::Closed => ended = Some(phase),
                 _ => {}
             }
@@ -377,9 +343,8 @@ impl<'a> PhaseAdmission<'a> {
         let phase = best.as_ref().map(|(phase, _)| *phase);
         let phase = phase.or_else(|| main_phase(&tour, visitor.shop.now()));
         let ended_room_path = ended.filter(|_| best.is_none()).map(room_path);
-        let turn = best.and_then(|(phase, status)| {
-            Some((read_token(visitor, headers, &phase.phase_id, true)?, status))
-        });
+        let turn =
+            best.and_then(|(phase, status)| Some((read_token(visitor, headers, &phase.phase_id, true)?, status)));
         Ok(Self {
             room_path: phase.map_or_else(|| format!("/e/{night}"), room_path),
             turn: turn.filter(|(_, status)| status.state() == QueueState::Admitted),

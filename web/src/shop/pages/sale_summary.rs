@@ -31,11 +31,7 @@ pub fn state(language: Language, event: &EventSummary) -> String {
         SaleState::Open if left > 0 && left < FEW => fill(t.few_left, &[&left.to_string()]),
         // An event without a public ticket has no prices.
         SaleState::Open if left == 0 && event.price_max == 0 => String::new(),
-        SaleState::Open => prices(
-            language,
-            [event.price_min, event.price_max],
-            &event.currency,
-        ),
+        SaleState::Open => prices(language, [event.price_min, event.price_max], &event.currency),
     }
 }
 

@@ -31,10 +31,7 @@ use crate::shop::own_path::{encode, own_path};
 use crate::shop::render::html;
 use crate::shop::texts::{PageProblem, ProblemText, fill, problem_text};
 use crate::shop::visitor::session::{self, ORGANIZER, SitePart};
-use crate::shop::{
-    Failure, Form, Frame, Language, PageResult, Params, Refusal, Shop, Visitor, private_html,
-    redirect,
-};
+use crate::shop::{Failure, Form, Frame, Language, PageResult, Params, Refusal, Shop, Visitor, private_html, redirect};
 use crate::texts::{AccountTexts, DrawTexts, PageTexts};
 
 const PENDING: &str = "signin";
@@ -160,11 +157,7 @@ pub struct Link {
     to: String,
 }
 
-pub async fn show(
-    visitor: &Visitor,
-    Params(query): Params<SignInQuery>,
-    headers: HeaderMap,
-) -> PageResult {
+pub async fn show(visitor: &Visitor, Params(query): Params<SignInQuery>, headers: HeaderMap) -> PageResult {
     let return_to = query.return_to.as_deref().map(own_path);
     let pending = Pending::read(&visitor.shop, &headers);
     let pending = pending.map(|it| it.leading_to(query.then.as_deref().unwrap_or_default()));
@@ -178,9 +171,7 @@ pub async fn show(
     }
     Ok(match pending {
         // A new `return_to` means that another page has asked for a person.
-        Some(pending) if query.change.is_none() && return_to.is_none() => {
-            code_page(visitor, pending, "", None).await
-        }
+        Some(pending) if query.change.is_none() && return_to.is_none() => code_page(visitor, pending, "", None).await,
         pending => {
             let known = pending.as_ref();
             let email = known.map_or("", |pending| pending.email.as_str());
@@ -230,12 +221,7 @@ pub async fn act(visitor: &Visitor, form: Form, headers: HeaderMap) -> PageResul
                     path => redirect(own_path(path)),
                 });
             };
-            sign_in(
-                visitor,
-                pending.leading_to(form.get("then")),
-                form.get("code"),
-            )
-            .await
+            sign_in(visitor, pending.leading_to(form.get("then")), form.get("code")).await
         }
         "link" => {
             let id = form.get("id");
@@ -333,12 +319,7 @@ async fn send_code(visitor: &Visitor, form: &Form) -> PageResult {
 }
 
 /// If this browser waits for a code to `address`: how long its email takes, or nothing. An early code does not count when one `is_due`.
-pub(super) fn awaited_code(
-    visitor: &Visitor,
-    headers: &HeaderMap,
-    address: &Address,
-    is_due: bool,
-) -> Option<String> {
+pub(super) fn awaited_code(visitor: &Visitor, headers: &HeaderMap, address: &Address, is_due: bool) -> Option<String> {
     let pending = Pending::read(&visitor.shop, headers)?;
     (pending.email == address.shown() && !(is_due && pending.is_early))
         .then(|| pending.wait(visitor).unwrap_or_default())
@@ -362,10 +343,7 @@ pub fn wrong_address(language: Language, email: &str) -> ProblemText {
 
 async fn sign_in(visitor: &Visitor, pending: Pending, code: &str) -> PageResult {
     // People copy the code with spaces.
-    let digits: String = code
-        .chars()
-        .filter(|letter| !letter.is_whitespace())
-        .collect();
+    let digits: String = code.chars().filter(|letter| !letter.is_whitespace()).collect();
     let call = |role| {
         let request = SignInRequest {
             sign_in_id: pending.id.clone(),
@@ -486,12 +464,7 @@ fn refused(refusal: &Refusal, page: Response) -> Response {
     (status.unwrap_or(StatusCode::UNPROCESSABLE_ENTITY), page).into_response()
 }
 
-async fn address_page(
-    visitor: &Visitor,
-    return_to: &str,
-    email: &str,
-    message: Option<ProblemText>,
-) -> Response {
+async fn address_page(visitor: &Visitor, return_to: &str, email: &str, message: Option<ProblemText>) -> Response {
     let a = AccountTexts::of(visitor.language);
     let why = match SitePart::of(return_to) {
         SitePart::Organizer => a.sign_in_organizer,
@@ -536,12 +509,7 @@ pub(super) async fn address_page_with(
     })
 }
 
-async fn code_page(
-    visitor: &Visitor,
-    pending: Pending,
-    code: &str,
-    message: Option<ProblemText>,
-) -> Response {
+async fn code_page(visitor: &Visitor, pending: Pending, code: &str, message: Option<ProblemText>) -> Response {
     let a = AccountTexts::of(visitor.language);
     html(&CodePage {
         wait: pending.wait(visitor),

@@ -12,8 +12,8 @@ use crate::shop::event_facts::dates;
 use crate::shop::format::{Time, deadline};
 use crate::shop::texts::fill;
 use crate::shop::{
-    Caller, Failure, Form, Frame, Id, Language, PageResult, Refusal, Shop, Visitor, private_html,
-    private_html_with, redirect,
+    Caller, Failure, Form, Frame, Id, Language, PageResult, Refusal, Shop, Visitor, private_html, private_html_with,
+    redirect,
 };
 use crate::texts::StandbyTexts;
 
@@ -119,9 +119,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         Some(Code::STANDBY_OFFERED | Code::NOT_SOLD_OUT | Code::STANDBY_CLOSED) => page.message,
         Some(Code::STANDBY_MAX) => page.s.full,
         Some(Code::ALLOWANCE_EXCEEDED) => page.s.too_many,
-        Some(Code::FIELD_INVALID) if refusal.text("field") == Some("accessible") => {
-            page.s.no_wheelchair
-        }
+        Some(Code::FIELD_INVALID) if refusal.text("field") == Some("accessible") => page.s.no_wheelchair,
         _ => return Err(refusal.into()),
     };
     page.wish = wish;

@@ -17,9 +17,7 @@ use crate::shop::format::{deadline, event_time};
 use crate::shop::own_path::encode;
 use crate::shop::texts::fill;
 use crate::shop::{Caller, Failure, Language, Refusal, Visitor};
-use crate::texts::{
-    ChangingTexts, NoCodeTexts, PageTexts, PastTexts, ResellTexts, TicketStateTexts,
-};
+use crate::texts::{ChangingTexts, NoCodeTexts, PageTexts, PastTexts, ResellTexts, TicketStateTexts};
 
 pub struct TicketCard {
     pub id: String,
@@ -69,16 +67,11 @@ impl Stub {
     ) -> Self {
         let (id, place) = seat.unzip();
         let entrance = place.as_ref().and_then(|place| place.entrance.clone());
-        let way = event
-            .chart_id
-            .as_ref()
-            .zip(id)
-            .filter(|_| entrance.is_some());
+        let way = event.chart_id.as_ref().zip(id).filter(|_| entrance.is_some());
         Self {
-            section: place.as_ref().map_or_else(
-                || event.label(&section).to_owned(),
-                |place| place.block.clone(),
-            ),
+            section: place
+                .as_ref()
+                .map_or_else(|| event.label(&section).to_owned(), |place| place.block.clone()),
             way: way.map(|(chart, seat)| format!("/hall/{chart}.svg?seat={}", encode(&seat))),
             facts: facts.into_iter().chain(entrance).collect(),
             place,
@@ -126,10 +119,7 @@ impl TicketCard {
                 Some(at) => {
                     let at = event_time(language, Some(at), zone);
                     let is_pass = ticket.days.len() > 1;
-                    Some(fill(
-                        if is_pass { s.first_used_at } else { s.used_at },
-                        &[&at],
-                    ))
+                    Some(fill(if is_pass { s.first_used_at } else { s.used_at }, &[&at]))
                 }
                 None => offered_to(language, &ticket, zone.unwrap_or_default()),
             },
@@ -140,11 +130,7 @@ impl TicketCard {
             is_area: ticket.area.is_some(),
             is_later: ticket.delivered_at.is_some(),
             short_code: match &ticket.changing_code {
-                Some(changing) => format!(
-                    "{}-{}",
-                    ticket.short_code,
-                    digits(changing, visitor.shop.now())
-                ),
+                Some(changing) => format!("{}-{}", ticket.short_code, digits(changing, visitor.shop.now())),
                 None => ticket.short_code.clone(),
             },
             changing: ticket
@@ -164,24 +150,19 @@ impl TicketCard {
 /// Whether a pass has a day that begins after its first use and has not ended.
 fn admits_again(ticket: &TicketView, now: Timestamp) -> bool {
     let used_at = ticket.used_at.as_deref().and_then(text::parse_time);
-    ticket.days.iter().skip(1).any(|day| {
-        used_at < text::parse_time(&day.starts_at) && Some(now) < text::parse_time(&day.ends_at)
-    })
+    ticket
+        .days
+        .iter()
+        .skip(1)
+        .any(|day| used_at < text::parse_time(&day.starts_at) && Some(now) < text::parse_time(&day.ends_at))
 }
 
 /// Name and class of a ticket's state.
-fn state(
-    language: Language,
-    event: &EventView,
-    ticket: &TicketView,
-    now: Timestamp,
-) -> (&'static str, &'static str) {
+fn state(language: Language, event: &EventView, ticket: &TicketView, now: Timestamp) -> (&'static str, &'static str) {
     let t = TicketStateTexts::of(language);
     match ticket.state() {
         _ if event.sale() == SaleState::Cancelled => (t.void, "is-over"),
-        TicketState::Valid if ticket.resale.is_some() => {
-            (ResellTexts::of(language).on_sale, "is-pending")
-        }
+        TicketState::Valid if ticket.resale.is_some() => (ResellTexts::of(language).on_sale, "is-pending"),
         TicketState::Valid if ticket.offer.is_some() => (t.pending, "is-pending"),
         TicketState::Valid => (t.valid, "is-valid"),
         TicketState::Used if admits_again(ticket, now) => (t.valid, "is-valid"),
@@ -192,10 +173,7 @@ fn state(
 }
 
 /// Why a ticket is void, as a state and as a sentence. The history follows a moment after the ticket.
-async fn what_became(
-    visitor: &Visitor,
-    ticket: &TicketView,
-) -> Result<(&'static str, &'static str), Failure> {
+async fn what_became(visitor: &Visitor, ticket: &TicketView) -> Result<(&'static str, &'static str), Failure> {
     let s = TicketStateTexts::of(visitor.language);
     let t = NoCodeTexts::of(visitor.language);
     let last = ticket_past::last_kind(visitor.person()?, &ticket.ticket_id).await?;

@@ -25,20 +25,14 @@ pub async fn show(visitor: &Visitor, Path(code): Path<String>) -> PageResult {
 }
 
 /// The same for a code that changes, with its digits behind it.
-pub async fn show_changing(
-    visitor: &Visitor,
-    Path((code, _)): Path<(String, String)>,
-) -> PageResult {
+pub async fn show_changing(visitor: &Visitor, Path((code, _)): Path<(String, String)>) -> PageResult {
     page(visitor, &code).await
 }
 
 async fn page(visitor: &Visitor, code: &str) -> PageResult {
     let core = visitor.shop.core()?;
     let event = event_of_code(&core, code).ok_or(Failure::NotFound)?;
-    let event = visitor
-        .caller()
-        .send(calls::event_show(&text::id(event.0)))
-        .await?;
+    let event = visitor.caller().send(calls::event_show(&text::id(event.0))).await?;
     let t = PageTexts::of(visitor.language);
     Ok(private_html(&TicketCodePage {
         frame: visitor.frame(t.a_ticket).of_event(&visitor.shop, &event),

@@ -49,8 +49,6 @@ pub async fn names(visitor: &Visitor, order: &str) -> Result<BTreeMap<String, St
         Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => Vec::new(),
         answers => answers?.tickets,
     };
-    let names = tickets
-        .into_iter()
-        .filter_map(|it| it.ticket_id.zip(it.name));
+    let names = tickets.into_iter().filter_map(|it| it.ticket_id.zip(it.name));
     Ok(names.collect())
 }

@@ -55,9 +55,7 @@ impl TicketPast {
         language: Language,
         zone: Option<&str>,
     ) -> Result<Self, Refusal> {
-        let history = caller
-            .send(calls::ticket_history(&text::id(ticket.0)))
-            .await?;
+        let history = caller.send(calls::ticket_history(&text::id(ticket.0))).await?;
         Ok(Self::of(&history, language, zone.unwrap_or_default()))
     }
 
@@ -80,14 +78,9 @@ impl TicketPast {
 
 /// `None` for what this release does not know.
 fn words(t: &PastTexts, entry: &TicketHistoryEntry) -> Option<String> {
-    let [door, place, earlier_place, from, to] = [
-        &entry.door,
-        &entry.place,
-        &entry.earlier_place,
-        &entry.from,
-        &entry.to,
-    ]
-    .map(|text| text.as_deref().unwrap_or_default());
+    let [door, place, earlier_place, from, to] =
+        [&entry.door, &entry.place, &entry.earlier_place, &entry.from, &entry.to]
+            .map(|text| text.as_deref().unwrap_or_default());
     let at_door = |text| fill(text, &[door]);
     Some(match &*entry.kind {
         "bought" => t.bought.to_owned(),

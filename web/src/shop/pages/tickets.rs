@@ -24,8 +24,8 @@ use crate::shop::format::deadline;
 use crate::shop::texts::fill;
 use crate::shop::{Failure, Frame, Language, PageResult, Shop, Visitor, private_html};
 use crate::texts::{
-    DonationTexts, HolderTexts, NoCodeTexts, PageTexts, PassOnTexts, ReceiptTexts, ResellTexts,
-    ReturnTexts, TicketStateTexts, TourTexts,
+    DonationTexts, HolderTexts, NoCodeTexts, PageTexts, PassOnTexts, ReceiptTexts, ResellTexts, ReturnTexts,
+    TicketStateTexts, TourTexts,
 };
 
 #[derive(Template)]
@@ -109,8 +109,7 @@ pub async fn of_order(
         match PhaseAdmission::of(visitor, headers, &event.event_id).await {
             Ok(admission) => {
                 let label = TourTexts::of(visitor.language).buy_another_night;
-                page.ways
-                    .splice(..0, admission.nights_path().map(|path| (label, path)));
+                page.ways.splice(..0, admission.nights_path().map(|path| (label, path)));
             }
             // The tickets matter more than the link.
             Err(refusal) => {
@@ -135,13 +134,7 @@ pub async fn received(visitor: &Visitor, order: &str, showing: Showing) -> PageR
     let first = tickets.first().ok_or(Failure::NotFound)?;
     let event = caller.send(calls::event_show(&first.event_id)).await?;
     let mut page = TicketsPage::load(visitor, order, &event, tickets, showing).await?;
-    if event
-        .about
-        .questions
-        .iter()
-        .flatten()
-        .all(|it| it.per_order)
-    {
+    if event.about.questions.iter().flatten().all(|it| it.per_order) {
         // Only the buyer answers for the order.
         page.links.retain(|(_, path)| !path.ends_with("/answers"));
     }
@@ -155,8 +148,7 @@ pub async fn received(visitor: &Visitor, order: &str, showing: Showing) -> PageR
     }
     if !asks_for_names(&event) {
         // The tickets carry the name of the account.
-        page.links
-            .push((page.s.edit_name, page.frame.link("/account")));
+        page.links.push((page.s.edit_name, page.frame.link("/account")));
     }
     Ok(private_html(&page))
 }
@@ -219,10 +211,7 @@ impl TicketsPage {
         let begins = event.about.starts_at.as_deref().and_then(text::parse_time);
         let mut links = Vec::new();
         if has_own && has_questions && begins.is_none_or(|at| at > shop.now()) {
-            links.push((
-                HolderTexts::of(language).change,
-                format!("/o/{order}/answers"),
-            ));
+            links.push((HolderTexts::of(language).change, format!("/o/{order}/answers")));
         }
         let title = if has_own && has_only_extras {
             t.you_have_extras
@@ -234,10 +223,7 @@ impl TicketsPage {
             no_code.none_left
         };
         // The screen stays on during each day.
-        let starts = event
-            .days
-            .iter()
-            .filter_map(|day| text::parse_time(&day.starts_at));
+        let starts = event.days.iter().filter_map(|day| text::parse_time(&day.starts_at));
         let nearest = starts.min_by_key(|at| at.0.abs_diff(shop.now().0));
         let frame = visitor.frame(title).of_event(shop, event);
         let frame = refreshed(frame.with_script("kept.js"), event);
@@ -247,19 +233,13 @@ impl TicketsPage {
             event: facts,
             has_donation,
             order_number: fill(s.order, &[&number]),
-            begins: nearest
-                .or(begins)
-                .map_or(String::new(), |at| at.0.to_string()),
+            begins: nearest.or(begins).map_or(String::new(), |at| at.0.to_string()),
             note: String::new(),
             apple_parts: super::wallets::apple_parts(code_count),
             tickets: cards,
             later: later.unwrap_or_default(),
             has_own,
-            nothing_to_show: if has_donation {
-                ""
-            } else {
-                no_code.nothing_to_show
-            },
+            nothing_to_show: if has_donation { "" } else { no_code.nothing_to_show },
             files: format!("/o/{order}"),
             has_files,
             has_date: begins.is_some(),
@@ -304,15 +284,9 @@ fn ways(
     let rules = event.about.after_sale.as_ref();
     let can_pass_on = has_valid && rules.is_none_or(|rules| rules.pass_on);
     let can_return = tickets.iter().any(|ticket| ticket.refund.is_some());
-    let pass_on = (
-        PassOnTexts::of(language).title,
-        format!("/o/{order}/pass-on"),
-    );
+    let pass_on = (PassOnTexts::of(language).title, format!("/o/{order}/pass-on"));
     let give_back = (
-        if tickets
-            .iter()
-            .all(|it| it.refund.is_none() || it.is_donation())
-        {
+        if tickets.iter().all(|it| it.refund.is_none() || it.is_donation()) {
             DonationTexts::of(language).refund
         } else {
             ReturnTexts::of(language).title
@@ -322,19 +296,10 @@ fn ways(
     let is_resold = shop.offers_resale(event);
     // The page says why a ticket with a pending transfer cannot be resold.
     let can_resell = tickets.iter().any(|ticket| {
-        ticket.resale.is_some()
-            || ticket.resale_refund.is_some()
-            || (is_resold && ticket.offer.is_some())
+        ticket.resale.is_some() || ticket.resale_refund.is_some() || (is_resold && ticket.offer.is_some())
     });
-    let resell = (
-        ResellTexts::of(language).title,
-        format!("/o/{order}/resell"),
-    );
-    let ways = [
-        (can_pass_on, pass_on),
-        (can_resell, resell),
-        (can_return, give_back),
-    ];
+    let resell = (ResellTexts::of(language).title, format!("/o/{order}/resell"));
+    let ways = [(can_pass_on, pass_on), (can_resell, resell), (can_return, give_back)];
     let ways = ways.into_iter().filter(|(is_possible, _)| *is_possible);
     ways.map(|(_, way)| way).collect()
 }

@@ -28,12 +28,8 @@ pub async fn others(visitor: &Visitor, current: &OrderView) -> Vec<Unpaid> {
 
 async fn load(visitor: &Visitor, current: &OrderView) -> Result<Vec<Unpaid>, Refusal> {
     let caller = visitor.caller();
-    let mut listed = caller
-        .send(calls::orders_list().query(&LONGEST_PAGE))
-        .await?
-        .orders;
-    listed
-        .retain(|order| order.state() == OrderState::Pending && order.order_id != current.order_id);
+    let mut listed = caller.send(calls::orders_list().query(&LONGEST_PAGE)).await?.orders;
+    listed.retain(|order| order.state() == OrderState::Pending && order.order_id != current.order_id);
     listed.truncate(ORDERS_MAX);
     let mut unpaid = Vec::new();
     for summary in listed {

@@ -19,11 +19,7 @@ pub fn apple_parts(ticket_count: usize) -> Vec<(String, String)> {
 }
 
 /// Up to ten tickets of an order in one file. An iPhone asks whether to add them.
-pub async fn apple(
-    visitor: &Visitor,
-    Id(id): Id,
-    Params(query): Params<BundleQuery>,
-) -> PageResult {
+pub async fn apple(visitor: &Visitor, Id(id): Id, Params(query): Params<BundleQuery>) -> PageResult {
     let request = calls::order_apple_wallet(&id).query(&query).request();
     let file = visitor.person()?.open(request).await?;
     Ok(private_file(file))
@@ -31,9 +27,6 @@ pub async fn apple(
 
 /// Google's page, which asks whether to add the ticket.
 pub async fn google(visitor: &Visitor, Id(id): Id) -> PageResult {
-    let link = visitor
-        .person()?
-        .send(calls::ticket_google_wallet(&id))
-        .await?;
+    let link = visitor.person()?.send(calls::ticket_google_wallet(&id)).await?;
     Ok(redirect(&link.url))
 }

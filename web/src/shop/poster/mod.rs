@@ -34,11 +34,7 @@ const PALETTES: [[&str; 4]; 8] = [
 ];
 
 /// Answers with the picture, or with status 404 if the path names no id.
-pub async fn poster(
-    State(shop): State<Shop>,
-    Path(file): Path<String>,
-    request: Request,
-) -> Response {
+pub async fn poster(State(shop): State<Shop>, Path(file): Path<String>, request: Request) -> Response {
     let (name, format) = file.rsplit_once('.').unwrap_or_default();
     let Some(id) = text::parse_id(name) else {
         return StatusCode::NOT_FOUND.into_response();
@@ -77,9 +73,7 @@ async fn pixels_of(shop: &Shop, caller: &Caller, id: u128) -> Result<bytes::Byte
 /// The answer to a request for a picture that the API has refused.
 pub fn refused(refusal: &Refusal) -> Response {
     let status = StatusCode::from_u16(refusal.status);
-    let mut response = status
-        .unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
-        .into_response();
+    let mut response = status.unwrap_or(StatusCode::INTERNAL_SERVER_ERROR).into_response();
     if let Some(seconds) = refusal.retry_after {
         let headers = response.headers_mut();
         headers.insert(header::RETRY_AFTER, seconds.into());

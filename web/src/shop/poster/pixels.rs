@@ -24,11 +24,7 @@ pub struct DrawnPosters {
 
 impl DrawnPosters {
     /// The poster `id`, which `draw` returns if it is not kept.
-    pub async fn get<E>(
-        &self,
-        id: u128,
-        draw: impl AsyncFnOnce() -> Result<Bytes, E>,
-    ) -> Result<Bytes, E> {
+    pub async fn get<E>(&self, id: u128, draw: impl AsyncFnOnce() -> Result<Bytes, E>) -> Result<Bytes, E> {
         if let Some(poster) = self.kept(id) {
             return Ok(poster);
         }

@@ -78,8 +78,7 @@ struct SignedOutPage<'a> {
 
 impl Failure {
     pub(super) fn render(self, visitor: &Visitor, form: &Form) -> Response {
-        let explained =
-            |refusal: Refusal| (problem_text(visitor.language, refusal.code()), refusal);
+        let explained = |refusal: Refusal| (problem_text(visitor.language, refusal.code()), refusal);
         let (text, refusal) = match self {
             Self::SignIn { back } => {
                 let back = back.unwrap_or_else(|| visitor.path.clone());
@@ -98,8 +97,7 @@ impl Failure {
             Self::BadForm => explained(Code::BODY_INVALID.into()),
             Self::Internal => explained(Code::INTERNAL.into()),
         };
-        let status =
-            StatusCode::from_u16(refusal.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
+        let status = StatusCode::from_u16(refusal.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
         let is_temporary = refusal.is_temporary();
         let retry_after_s = refusal.retry_after.unwrap_or(2).clamp(1, 60);
         let again = Some(form).filter(|form| is_temporary && !form.0.is_empty());

@@ -156,9 +156,7 @@ impl Visitor {
         // An order has stored its source.
         let source = self.source.as_ref().filter(|_| !path.starts_with("/o/"));
         let added = source.and_then(|source| source.added_to(path));
-        added
-            .filter(|it| is_own_path(it))
-            .unwrap_or_else(|| path.to_owned())
+        added.filter(|it| is_own_path(it)).unwrap_or_else(|| path.to_owned())
     }
 
     /// Whether an organizer has chosen a house in this browser.
@@ -172,12 +170,7 @@ impl Visitor {
 
     /// Returns when the visitor may send this form with a file, and the node has memory for it. `event_id` is the event of the page, if
     /// the rule's right needs one.
-    pub async fn admit_file(
-        &self,
-        request: &mut Request,
-        rule: BodyRule,
-        event_id: &str,
-    ) -> Result<(), Failure> {
+    pub async fn admit_file(&self, request: &mut Request, rule: BodyRule, event_id: &str) -> Result<(), Failure> {
         let shop = &self.shop;
         let token = self.person()?.token.as_deref().unwrap_or_default();
         let sender = (verified(shop, token).map_err(failure)?, self.house);
@@ -245,8 +238,7 @@ impl Visitor {
 
     /// As [`Frame::link`], for a redirect.
     pub fn link(&self, path: &str) -> String {
-        self.brand()
-            .map_or_else(|| path.to_owned(), |brand| brand.link(path))
+        self.brand().map_or_else(|| path.to_owned(), |brand| brand.link(path))
     }
 
     /// `None` outside the back office, and on a front, which shows only its error pages and has no replica.
@@ -290,10 +282,7 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
     let cookies = shop.cookies();
     // It can be too long to return to after signing in, for example with the ticket ids of a class.
     let path = request.uri().path_and_query().map(|path| path.as_str());
-    let path = path
-        .filter(|path| stays_at_shop(path))
-        .unwrap_or("/")
-        .to_owned();
+    let path = path.filter(|path| stays_at_shop(path)).unwrap_or("/").to_owned();
     let site_part = SitePart::of(&path);
     let source = (site_part == SitePart::Shop)
         .then(|| Source::read(&shop, &path))
@@ -306,8 +295,7 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
     let headers = request.headers();
     let language = language::in_region(language::read(cookies, headers, site_part), headers);
     caller.reader = (site_part == SitePart::Shop).then_some(language);
-    let (session, mut set_cookies) =
-        session::read(cookies, &caller, headers, shop.now(), site_part).await;
+    let (session, mut set_cookies) = session::read(cookies, &caller, headers, shop.now(), site_part).await;
     let house = session::house(cookies, headers, site_part);
     if let Some(house) = house {
         caller = caller.with_header(HOUSE_HEADER, house);
@@ -338,9 +326,7 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
         source,
     });
     let form = match closed::check(&visitor, request.uri().path()) {
-        Ok(()) if request.method() == Method::POST => {
-            Box::pin(read_form(&visitor, &mut request)).await
-        }
+        Ok(()) if request.method() == Method::POST => Box::pin(read_form(&visitor, &mut request)).await,
         checked => checked.map(|()| Form::default()),
     };
     let (mut response, form) = match form {
@@ -371,10 +357,7 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
     let data = response.extensions_mut().remove::<DataOrigins>();
     let policy = HeaderValue::from_str(&content_security_policy(provider, data));
     let headers = response.headers_mut();
-    headers.insert(
-        header::CONTENT_SECURITY_POLICY,
-        policy.expect("origins are ASCII"),
-    );
+    headers.insert(header::CONTENT_SECURITY_POLICY, policy.expect("origins are ASCII"));
     complete(headers, &visitor.shop, set_cookies);
     let response = header_limit::enforce(&visitor, response);
     visitor.memory.until_sent(response).await
@@ -388,25 +371,18 @@ async fn read_form(visitor: &Visitor, request: &mut Request) -> Result<Form, Fai
     }
     let public_url = shop.config.public_url.as_deref();
     if !same_origin::is_same_origin(request.headers(), public_url) {
-        return Err(Failure::Page(
-            StatusCode::FORBIDDEN,
-            PageProblem::ForeignForm,
-        ));
+        return Err(Failure::Page(StatusCode::FORBIDDEN, PageProblem::ForeignForm));
     }
     // The page reads a file by itself, after `Visitor::admit_file`.
     if form::has_file(request.headers()) {
         return Ok(Form::default());
     }
     let staff = visitor.staff();
-    let may_change = staff
-        .zip(shop.state.core().ok())
-        .is_some_and(|(caller, core)| {
-            let rights = core.rights(&caller);
-            let mut tasks = Task::ALL.into_iter();
-            tasks.any(|task| {
-                !matches!(task, Task::Figures | Task::Revenue) && rights.has_anywhere(task)
-            })
-        });
+    let may_change = staff.zip(shop.state.core().ok()).is_some_and(|(caller, core)| {
+        let rights = core.rights(&caller);
+        let mut tasks = Task::ALL.into_iter();
+        tasks.any(|task| !matches!(task, Task::Figures | Task::Revenue) && rights.has_anywhere(task))
+    });
     let rule = if may_change { form::LONG } else { form::USUAL };
     let sender = staff.map(|caller| (caller, visitor.house));
     let admitted = shop.http.admit_body(request, rule, sender, "");
@@ -417,11 +393,7 @@ async fn read_form(visitor: &Visitor, request: &mut Request) -> Result<Form, Fai
 /// Adds the headers that every page has.
 fn complete(headers: &mut HeaderMap, shop: &Shop, renewed: Vec<HeaderValue>) {
     // Of two cookies with the same name browsers keep the last one: the page's own, for example after signing out.
-    let own: Vec<_> = headers
-        .get_all(header::SET_COOKIE)
-        .iter()
-        .cloned()
-        .collect();
+    let own: Vec<_> = headers.get_all(header::SET_COOKIE).iter().cloned().collect();
     headers.remove(header::SET_COOKIE);
     for cookie in renewed.into_iter().chain(own) {
         headers.append(header::SET_COOKIE, cookie);

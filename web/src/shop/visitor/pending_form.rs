@@ -26,12 +26,7 @@ pub struct PendingForm {
 impl PendingForm {
     /// The path to show after signing in, and the cookie with the form. Without a form, or if it is too large, there is no
     /// cookie, and the path is `back`.
-    pub(super) fn keep(
-        cookies: Cookies,
-        path: &str,
-        form: &Form,
-        back: &str,
-    ) -> (String, Option<HeaderValue>) {
+    pub(super) fn keep(cookies: Cookies, path: &str, form: &Form, back: &str) -> (String, Option<HeaderValue>) {
         let pending = Self {
             path: path.to_owned(),
             fields: form.0.clone(),

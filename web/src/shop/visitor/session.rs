@@ -110,9 +110,7 @@ pub async fn read(
     };
     // Repeating a renewal returns another token and changes nothing, so it needs no key.
     match caller.send(calls::session_renew(&request)).await {
-        Ok(StartedSession {
-            token, expires_at, ..
-        }) => {
+        Ok(StartedSession { token, expires_at, .. }) => {
             let cookie = access_cookie(cookies, site_part, &token, &expires_at, now);
             (Session::SignedIn { token }, cookie.into_iter().collect())
         }
@@ -122,12 +120,7 @@ pub async fn read(
 }
 
 /// The cookies that begin a session. Every way to sign in uses them.
-pub fn begin(
-    cookies: Cookies,
-    site_part: SitePart,
-    session: &StartedSession,
-    now: Timestamp,
-) -> Vec<HeaderValue> {
+pub fn begin(cookies: Cookies, site_part: SitePart, session: &StartedSession, now: Timestamp) -> Vec<HeaderValue> {
     let lifetime = seconds_until(&session.session_until, now);
     let renewal = cookies.write(site_part.cookies()[1], &session.renewal_token, lifetime);
     let access = access_cookie(cookies, site_part, &session.token, &session.expires_at, now);
@@ -167,12 +160,7 @@ pub fn has_menu(cookies: Cookies, headers: &HeaderMap) -> bool {
 }
 
 /// The cookie that adds the organizer's pages to the menu, if the person has that role.
-pub async fn menu(
-    cookies: Cookies,
-    caller: &Caller,
-    session: &StartedSession,
-    now: Timestamp,
-) -> Option<HeaderValue> {
+pub async fn menu(cookies: Cookies, caller: &Caller, session: &StartedSession, now: Timestamp) -> Option<HeaderValue> {
     let caller = caller.with_token(&session.token);
     // Without an answer, the account's page still leads there.
     let person = caller.send(calls::me_show()).await.ok()?;
@@ -180,11 +168,7 @@ pub async fn menu(
 }
 
 /// Like [`menu`], for a person who is known to be an organizer.
-pub fn organizer_menu(
-    cookies: Cookies,
-    session: &StartedSession,
-    now: Timestamp,
-) -> Option<HeaderValue> {
+pub fn organizer_menu(cookies: Cookies, session: &StartedSession, now: Timestamp) -> Option<HeaderValue> {
     let lifetime = seconds_until(&session.session_until, now);
     cookies.write(MENU, "organizer", lifetime)
 }

@@ -65,10 +65,7 @@ impl Source {
 
     /// Counts the visit of an event's page, unless the visitor comes from another page of the same event.
     pub(super) fn count(&self, shop: &Shop) {
-        if let Some(record) = self
-            .visited
-            .and_then(|event| shop.state.backend.event(event))
-        {
+        if let Some(record) = self.visited.and_then(|event| shop.state.backend.event(event)) {
             shop.state.count_visit(&record, &self.name);
         }
     }
@@ -76,9 +73,7 @@ impl Source {
     /// The path that has named this source, as the shop's own link. Opening it again is no new visit.
     pub(super) fn own_link(&self, path: &str) -> String {
         let (page, query) = path.split_once('?').unwrap_or((path, ""));
-        let others = query
-            .split('&')
-            .filter(|it| !is_source(it) && !it.starts_with("utm_"));
+        let others = query.split('&').filter(|it| !is_source(it) && !it.starts_with("utm_"));
         let fields: String = others.flat_map(|it| [it, "&"]).collect();
         [page, "?", &fields, &self.field].concat()
     }
@@ -92,9 +87,7 @@ impl Source {
     /// Adds the source to a redirect, or to the links and forms of a page.
     pub(super) async fn carry(&self, mut response: Response) -> Response {
         let headers = response.headers_mut();
-        let location = headers
-            .get(header::LOCATION)
-            .and_then(|it| it.to_str().ok());
+        let location = headers.get(header::LOCATION).and_then(|it| it.to_str().ok());
         let location = location.and_then(|it| HeaderValue::try_from(self.added_to(it)?).ok());
         if let Some(location) = location {
             headers.insert(header::LOCATION, location);
@@ -145,8 +138,7 @@ impl Source {
             // Such a form replaces the query of its address.
             if tag.starts_with("form") && !tag.contains(" method=\"post\"") {
                 let (name, mark) = (self.name.as_str(), &self.mark);
-                let input =
-                    format!("<input type=\"hidden\" name=\"{PARAMETER}\" value=\"{name}{mark}\">");
+                let input = format!("<input type=\"hidden\" name=\"{PARAMETER}\" value=\"{name}{mark}\">");
                 insert(next, &[input.as_str()]);
             }
         }

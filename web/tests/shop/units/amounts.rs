@@ -5,8 +5,8 @@ use jiff::tz::TimeZone;
 use ledger::Timestamp;
 use locale::Language;
 use web_back_office::for_tests::{
-    FormState, add_up, from_field, midnight, percent, piece_field, pieces, proposed_due,
-    read_amount, suggest_rate, tenders, to_field, whole, write_amount,
+    FormState, add_up, from_field, midnight, percent, piece_field, pieces, proposed_due, read_amount, suggest_rate,
+    tenders, to_field, whole, write_amount,
 };
 
 #[test]
@@ -103,10 +103,7 @@ fn amounts_are_read_as_people_write_them() {
     assert_eq!(read_amount("12.5", "JPY"), None);
     assert_eq!(read_amount("1.250", "KWD"), Some(1_250));
     let numbers = ["600", "1.250", "1,250", "12.5", "ten", "600 a"].map(whole);
-    assert_eq!(
-        numbers,
-        [Some(600), Some(1_250), Some(1_250), None, None, None]
-    );
+    assert_eq!(numbers, [Some(600), Some(1_250), Some(1_250), None, None, None]);
 }
 
 #[test]
@@ -114,11 +111,7 @@ fn what_is_written_can_be_read() {
     for currency in ["EUR", "JPY", "KWD"] {
         for amount in [0, 5, 65, 100, 6_500, 6_550, 123_456, 1_000_000] {
             let text = write_amount(amount, currency);
-            assert_eq!(
-                read_amount(&text, currency),
-                Some(amount),
-                "{text} {currency}"
-            );
+            assert_eq!(read_amount(&text, currency), Some(amount), "{text} {currency}");
         }
     }
     assert_eq!(write_amount(6_500, "EUR"), "65");

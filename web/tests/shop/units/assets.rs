@@ -5,7 +5,8 @@ use web::for_tests::{FILES, JS, Poster, SIZE, draw, is_shown, without_comments};
 
 #[test]
 fn only_comment_lines_and_indentation_are_left_out() {
-    let script = "// One\n/**\n * Two\n */\nconst a = 1; // three\n  /** four */\n  b(\"//x\");\n/* x */ c();\n\nd();\n";
+    let script =
+        "// One\n/**\n * Two\n */\nconst a = 1; // three\n  /** four */\n  b(\"//x\");\n/* x */ c();\n\nd();\n";
     let code = "const a = 1; // three\nb(\"//x\");\n/* x */ c();\nd();\n";
     assert_eq!(without_comments(script.as_bytes()), code.as_bytes());
 }
@@ -38,18 +39,9 @@ fn pictures_that_some_messenger_refuses_are_not_offered() {
             bytes: 600_001,
             ..photo
         },
-        Picture {
-            width: 299,
-            ..photo
-        },
-        Picture {
-            height: 199,
-            ..photo
-        },
-        Picture {
-            height: 299,
-            ..photo
-        },
+        Picture { width: 299, ..photo },
+        Picture { height: 199, ..photo },
+        Picture { height: 299, ..photo },
     ] {
         assert!(!is_shown(&refused), "{refused:?}");
     }

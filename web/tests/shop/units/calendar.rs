@@ -60,10 +60,7 @@ fn days_whose_events_are_not_known_are_left_out() {
     let months = months(Language::DE, date(2027, 2, 10), &days, Some(last));
     assert_eq!(months.len(), 1);
     let drawn = drawn(&months[0]);
-    assert!(
-        drawn.starts_with("Februar\n") && drawn.ends_with("11 12t\n"),
-        "{drawn}"
-    );
+    assert!(drawn.starts_with("Februar\n") && drawn.ends_with("11 12t\n"), "{drawn}");
 }
 
 #[test]

@@ -94,12 +94,7 @@ fn a_browser_remembers_the_filter_of_its_person_without_names() {
     let caller = |subject| Caller::new(&api, &Default::default()).with_token(&token(subject));
     let fields = query_fields("/x?category=Loge+%26+Rang&text=Olsen&from=&event=7");
     let cookie = remember(cookies, &caller("olga"), &fields).expect("it is short");
-    let cookie = cookie
-        .to_str()
-        .expect("text")
-        .split(';')
-        .next()
-        .map(str::to_owned);
+    let cookie = cookie.to_str().expect("text").split(';').next().map(str::to_owned);
     let mut headers = HeaderMap::new();
     let cookie = HeaderValue::from_str(&cookie.expect("a value")).expect("plain");
     headers.insert(http::header::COOKIE, cookie);
@@ -119,10 +114,7 @@ fn a_form_sends_back_what_the_page_has_proposed() {
         order_id: "7".to_owned(),
         number: "000007".to_owned(),
         name: None,
-        tickets: vec![
-            ticket("1", Some("Box Left, 2-1-2")),
-            ticket("2", Some("A-1-1")),
-        ],
+        tickets: vec![ticket("1", Some("Box Left, 2-1-2")), ticket("2", Some("A-1-1"))],
         together: true,
         error: None,
     };

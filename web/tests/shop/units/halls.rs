@@ -2,9 +2,7 @@
 
 use charts::Hall;
 use locale::Language;
-use web_back_office::for_tests::{
-    FormState, HallTexts, held_back_ids, of_ids, read_hall, read_held_back, row_names,
-};
+use web_back_office::for_tests::{FormState, HallTexts, held_back_ids, of_ids, read_hall, read_held_back, row_names};
 
 fn input(fields: &[(&str, &str)]) -> FormState {
     let mut input = FormState::default();
@@ -34,10 +32,7 @@ fn a_village_hall_is_a_valid_plan() {
     ]);
     let chart = read_hall(h, &mut form).expect("a hall");
     let hall = Hall::new(&chart).expect("without faults");
-    let places = hall
-        .sections
-        .iter()
-        .map(|section| (&*section.name, section.capacity()));
+    let places = hall.sections.iter().map(|section| (&*section.name, section.capacity()));
     assert_eq!(
         places.collect::<Vec<_>>(),
         [("Stalls A", 36), ("Stalls B", 77), ("Floor", 80)]
@@ -47,22 +42,11 @@ fn a_village_hall_is_a_valid_plan() {
 #[test]
 fn what_is_wrong_is_said_at_its_field() {
     let h = HallTexts::of(Language::EN);
-    let mut form = input(&[
-        ("from_0", "A"),
-        ("to_0", "7"),
-        ("seats_0", "many"),
-        ("standing_1", "0"),
-    ]);
+    let mut form = input(&[("from_0", "A"), ("to_0", "7"), ("seats_0", "many"), ("standing_1", "0")]);
     assert!(read_hall(h, &mut form).is_none());
-    assert_eq!(
-        form.error("from_0"),
-        Some("Enter rows such as A to H, or 1 to 12.")
-    );
+    assert_eq!(form.error("from_0"), Some("Enter rows such as A to H, or 1 to 12."));
     assert_eq!(form.error("seats_0"), Some("Enter a number from 1 to 500."));
-    assert_eq!(
-        form.error("standing_1"),
-        Some("Enter a number from 1 to 100000.")
-    );
+    assert_eq!(form.error("standing_1"), Some("Enter a number from 1 to 100000."));
     let mut form = input(&[("from_0", "A"), ("seats_0", "12"), ("aisle_0", "12")]);
     assert!(read_hall(h, &mut form).is_none());
     assert_eq!(

@@ -5,9 +5,7 @@ use api_types::office::OrderHistory;
 use api_types::review::ReviewReason;
 use locale::Language;
 use serde_json::{Value, json};
-use web_back_office::for_tests::{
-    ReasonLine, ReviewTexts, closing_verdict, days, event_refusal, signed,
-};
+use web_back_office::for_tests::{ReasonLine, ReviewTexts, closing_verdict, days, event_refusal, signed};
 
 #[test]
 fn a_refusal_is_translated_by_its_cause_and_stays_english_without_a_known_one() {
@@ -17,15 +15,9 @@ fn a_refusal_is_translated_by_its_cause_and_stays_english_without_a_known_one() 
         format!("{}: {}", shown.language, shown.text)
     };
     let missing = json!({"code": "price_missing", "category": "Stalls"});
-    assert_eq!(
-        shown(Language::DE, missing.clone()),
-        "de: Stalls hat keinen Preis."
-    );
+    assert_eq!(shown(Language::DE, missing.clone()), "de: Stalls hat keinen Preis.");
     assert_eq!(shown(Language::EN, missing), "en: Stalls has no price.");
-    assert_eq!(
-        shown(Language::DE, json!({"code": "newer"})),
-        "en: prices.A: reworded"
-    );
+    assert_eq!(shown(Language::DE, json!({"code": "newer"})), "en: prices.A: reworded");
 }
 
 #[test]
@@ -70,11 +62,7 @@ fn the_latest_day_comes_first_by_the_clock_at_the_place() {
     let expected = [
         ("Friday 5 March 2027", "00:30", "Note"),
         ("Friday 5 March 2027", "00:10", "€50 paid in cash."),
-        (
-            "Thursday 4 March 2027",
-            "23:30",
-            "Reserved at the box office.",
-        ),
+        ("Thursday 4 March 2027", "23:30", "Reserved at the box office."),
     ];
     assert_eq!(lines.collect::<Vec<_>>(), expected);
     assert_eq!(days[0].lines[0].note, "wheelchair");
@@ -98,11 +86,7 @@ fn what_speaks_for_the_buyer_has_a_minus_sign_and_says_so() {
         [line.points, line.words, line.more]
     };
     let came = line("came_before", -20, &["Twelfth Night"]);
-    let expected = [
-        "−20",
-        "Attended Twelfth Night",
-        "This lowers the risk score.",
-    ];
+    let expected = ["−20", "Attended Twelfth Night", "This lowers the risk score."];
     assert_eq!(came, expected);
     let pattern = line("address_pattern", 15, &["k.brandl01", "k.brandl05"]);
     let expected = [

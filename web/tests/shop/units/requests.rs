@@ -12,27 +12,15 @@ fn only_forms_of_the_shops_own_pages_are_accepted() {
         (&[("sec-fetch-site", "none")], true),
         (&[("sec-fetch-site", "same-site")], false),
         (&[("sec-fetch-site", "cross-site")], false),
-        (
-            &[("host", "a.example"), ("origin", "http://a.example")],
-            true,
-        ),
-        (
-            &[("host", "a.example"), ("origin", "http://b.example")],
-            false,
-        ),
+        (&[("host", "a.example"), ("origin", "http://a.example")], true),
+        (&[("host", "a.example"), ("origin", "http://b.example")], false),
         (&[("host", "a.example"), ("origin", "null")], false),
-        (
-            &[("host", "10.0.0.1"), ("origin", "https://shop.example")],
-            true,
-        ),
+        (&[("host", "10.0.0.1"), ("origin", "https://shop.example")], true),
         (&[("host", "a.example")], false),
     ];
     for (lines, expected) in cases {
         let line = |(name, value): &(&'static str, &'static str)| {
-            (
-                HeaderName::from_static(name),
-                HeaderValue::from_static(value),
-            )
+            (HeaderName::from_static(name), HeaderValue::from_static(value))
         };
         let headers = lines.iter().map(line).collect();
         for public_url in ["https://shop.example", "https://shop.example:443"] {
@@ -115,11 +103,7 @@ fn the_preferred_known_language_is_used() {
         ("de;q=0, fr", Language::EN),
         ("\u{e4}", Language::EN),
     ] {
-        assert_eq!(
-            preferred(accepted, SitePart::Organizer),
-            expected,
-            "{accepted}"
-        );
+        assert_eq!(preferred(accepted, SitePart::Organizer), expected, "{accepted}");
     }
     for (accepted, expected) in [
         ("fr-CA, de;q=0.5", "fr"),

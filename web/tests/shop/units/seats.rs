@@ -23,10 +23,7 @@ fn each_wheelchair_place_has_one_companion() {
         types(&known, &seats).map(|types| types.join(", "))
     };
     let expected = |text: &str| Some(text.to_owned());
-    assert_eq!(
-        chosen(&["wheelchair", "companion"]),
-        expected("Full price, Companion")
-    );
+    assert_eq!(chosen(&["wheelchair", "companion"]), expected("Full price, Companion"));
     assert_eq!(
         chosen(&["", "companion", "wheelchair"]),
         expected("Full price, Companion, Full price")

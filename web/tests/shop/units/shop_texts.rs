@@ -42,10 +42,7 @@ fn buyers_read_what_they_can_do_and_until_when() {
             kept: 1_000,
             as_credit: false,
         }),
-        resale: Some(ReturnRules {
-            kept,
-            as_credit: false,
-        }),
+        resale: Some(ReturnRules { kept, as_credit: false }),
         ..resold.clone()
     };
     let instead = |kept| sale_instead(Language::EN, &both(kept));
@@ -70,8 +67,7 @@ fn times_are_utc_until_a_script_replaces_them() {
     assert_eq!(time(Language::EN, Show::Short), "Fri 18 Dec, 20:10 UTC");
     assert_eq!(time(Language::DE, Show::Day), "Freitag, 18. Dezember");
     let html = Time::new(Language::EN, at, Show::Clock).to_string();
-    let expected =
-        r#"<time datetime="2026-12-18T20:10:00.000Z" data-show="clock">20:10 UTC</time>"#;
+    let expected = r#"<time datetime="2026-12-18T20:10:00.000Z" data-show="clock">20:10 UTC</time>"#;
     assert_eq!(html, expected);
 }
 
@@ -98,10 +94,7 @@ fn a_block_is_named_once_for_neighbours() {
     };
     assert_eq!(names(Language::EN, 1), "Stalls F 12");
     assert_eq!(names(Language::DE, 2), "Stalls F 12 und F 13");
-    assert_eq!(
-        names(Language::EN, 3),
-        "Stalls F 12, F 13 and Circle, Row 3, Seat 4"
-    );
+    assert_eq!(names(Language::EN, 3), "Stalls F 12, F 13 and Circle, Row 3, Seat 4");
 }
 
 #[test]
@@ -124,11 +117,7 @@ fn names_stand_where_the_reader_may_know_them() {
     let history = serde_json::from_value(history).expect("a history");
     let past = TicketPast::of(&history, Language::EN, "Europe/Berlin");
     let words = past.lines.iter().map(|line| line.words.as_str());
-    let expected = [
-        "Purchased.",
-        "Transferred by Ann to Ben.",
-        "Seat changed: F 12 → H 15.",
-    ];
+    let expected = ["Purchased.", "Transferred by Ann to Ben.", "Seat changed: F 12 → H 15."];
     assert_eq!(words.collect::<Vec<_>>(), expected);
     assert!(past.lines[1].when.contains("00:30"), "the clock there");
     assert!(!past.missing.is_empty());

@@ -21,10 +21,7 @@ fn read(kind: ListKind, query: &ImportQuery, file: &[u8]) -> (Vec<String>, ListP
     }
     let (tickets, preview) = read_tickets(file, &choices);
     let tickets = tickets.into_iter().map(|ticket| {
-        let (it, status) = (
-            ticket.details,
-            if ticket.is_void { "void" } else { "valid" },
-        );
+        let (it, status) = (ticket.details, if ticket.is_void { "void" } else { "valid" });
         let parts = [it.name, it.ticket_type, it.section, it.seat].map(Option::unwrap_or_default);
         format!("{status} {}|{}", it.code, parts.join("|"))
             .trim_end_matches('|')
@@ -35,12 +32,10 @@ fn read(kind: ListKind, query: &ImportQuery, file: &[u8]) -> (Vec<String>, ListP
 
 /// Of the valid tickets.
 fn count(kind: ListKind, found: &[String]) -> String {
-    let tickets = found
-        .iter()
-        .map(|item| match (kind, item.rsplit_once('|')) {
-            (ListKind::Guests, Some((_, count))) => count.parse().expect("a number"),
-            _ => usize::from(item.starts_with("valid")),
-        });
+    let tickets = found.iter().map(|item| match (kind, item.rsplit_once('|')) {
+        (ListKind::Guests, Some((_, count))) => count.parse().expect("a number"),
+        _ => usize::from(item.starts_with("valid")),
+    });
     format!("count {}", tickets.sum::<usize>())
 }
 
@@ -59,35 +54,23 @@ fn difference(kind: ListKind, case: &str) -> Option<String> {
         .into_iter()
         .find_map(|file| {
             let (mut found, preview) = read(kind, &query, file);
-            if marked("= ")
-                .next()
-                .is_some_and(|first| first.starts_with("count "))
-            {
+            if marked("= ").next().is_some_and(|first| first.starts_with("count ")) {
                 found = vec![count(kind, &found)];
             }
             for (findings, mark) in [(&preview.faults, ""), (&preview.questions, "?")] {
-                let named =
-                    |it: &ListFinding| format!("{:?}{mark} {}", it.code, it.line.unwrap_or(0));
+                let named = |it: &ListFinding| format!("{:?}{mark} {}", it.code, it.line.unwrap_or(0));
                 found.extend(findings.iter().map(named));
             }
             let notes: Vec<_> = preview.notes.iter().map(|note| &note.detail).collect();
             let has_notes = marked("! ").all(|part| notes.iter().any(|note| note.contains(part)));
-            (!found.iter().eq(marked("= ")) || !has_notes)
-                .then(|| format!("{name}: {found:?} {notes:?}"))
+            (!found.iter().eq(marked("= ")) || !has_notes).then(|| format!("{name}: {found:?} {notes:?}"))
         })
 }
 
 fn check(kind: ListKind, cases: &str) {
     let cases: Vec<&str> = cases.split("\n## ").skip(1).collect();
-    let wrong: Vec<_> = cases
-        .iter()
-        .filter_map(|case| difference(kind, case))
-        .collect();
-    assert!(
-        !cases.is_empty() && wrong.is_empty(),
-        "{}",
-        wrong.join("\n")
-    );
+    let wrong: Vec<_> = cases.iter().filter_map(|case| difference(kind, case)).collect();
+    assert!(!cases.is_empty() && wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]
@@ -107,10 +90,7 @@ fn guest_lists_are_read_as_clerks_write_them() {
 
 #[test]
 fn the_structure_of_a_ticket_list_raises_questions_in_any_language() {
-    check(
-        ListKind::Tickets,
-        include_str!("cases/ticket-structure.txt"),
-    );
+    check(ListKind::Tickets, include_str!("cases/ticket-structure.txt"));
 }
 
 #[test]

@@ -14,8 +14,7 @@ use sale::orders::contact::Contact;
 use super::fixtures::{NOW, events, order, people};
 
 const NAMES: [&str; 12] = [
-    "amira", "bruno", "carla", "deniz", "edith", "farid", "greta", "hamid", "irene", "jonas",
-    "karin", "luigi",
+    "amira", "bruno", "carla", "deniz", "edith", "farid", "greta", "hamid", "irene", "jonas", "karin", "luigi",
 ];
 const PROVIDERS: [&str; 6] = [
     "gmail.com",
@@ -35,12 +34,7 @@ struct Sale {
 
 impl Sale {
     /// Accounts that buy two tickets each, two minutes apart, with cards of their own. Returns their orders.
-    fn slow(
-        &mut self,
-        case: &'static str,
-        count: usize,
-        email: impl Fn(usize) -> String,
-    ) -> &mut [PaidOrder] {
+    fn slow(&mut self, case: &'static str, count: usize, email: impl Fn(usize) -> String) -> &mut [PaidOrder] {
         let first = self.orders.len();
         for at in 0..count {
             let id = (first + at) as u128;
@@ -56,12 +50,7 @@ impl Sale {
         &mut self.orders[first..]
     }
 
-    fn hasty(
-        &mut self,
-        case: &'static str,
-        count: usize,
-        email: impl Fn(usize) -> String,
-    ) -> &mut [PaidOrder] {
+    fn hasty(&mut self, case: &'static str, count: usize, email: impl Fn(usize) -> String) -> &mut [PaidOrder] {
         let orders = self.slow(case, count, email);
         let at = orders[0].opened_at;
         for order in orders.iter_mut() {
@@ -137,47 +126,28 @@ fn crowd() -> Sale {
 fn each_kind_of_ring_is_one_entry() {
     let mut sale = crowd();
     let letter = |at: usize| char::from(b'a' + at as u8);
-    sale.slow("numbered", 12, |at| {
-        format!("k.brandl{:02}@gmail.com", at + 1)
-    });
-    sale.slow("numbered in front", 12, |at| {
-        format!("{at}ticketfan@gmx.de")
-    });
+    sale.slow("numbered", 12, |at| format!("k.brandl{:02}@gmail.com", at + 1));
+    sale.slow("numbered in front", 12, |at| format!("{at}ticketfan@gmx.de"));
     sale.slow("short and padded", 12, |at| format!("tk{at:03}@web.de"));
-    sale.slow("numbered as years", 12, |at| {
-        format!("konzert{}@web.de", 2001 + at)
-    });
+    sale.slow("numbered as years", 12, |at| format!("konzert{}@web.de", 2001 + at));
     sale.slow("random numbers", 12, |at| {
         format!("jmeyer{}@{}", 3_137 + 409 * at, PROVIDERS[at % 6])
     });
-    sale.slow("lettered", 12, |at| {
-        format!("buyer.{}@outlook.com", letter(at))
-    });
+    sale.slow("lettered", 12, |at| format!("buyer.{}@outlook.com", letter(at)));
     sale.slow("lettered at providers", 12, |at| {
         format!("westra.{}@{}", letter(at), PROVIDERS[at % 3])
     });
-    take(
-        share_cards(sale.slow("full card", 4, strangers("ful")), 4),
-        &[4],
-    );
+    take(share_cards(sale.slow("full card", 4, strangers("ful")), 4), &[4]);
     sale.slow("tags", 12, |at| format!("ben+{}@gmx.de", NAMES[at]));
     sale.slow("private domain", 12, at_domain("brandl-trade.test"));
-    sale.slow("subdomains", 12, |at| {
-        format!("{0}@{0}.catchall.test", NAMES[at])
-    });
+    sale.slow("subdomains", 12, |at| format!("{0}@{0}.catchall.test", NAMES[at]));
     sale.slow("like a university", 12, at_domain("students.fanpost.test"));
     sale.slow("like a provider", 12, at_domain("gmail.xyz"));
     take(sale.slow("large domain", 40, at_domain("fifty.test")), &[4]);
     take(sale.hasty("small domain", 8, at_domain("eight.test")), &[4]);
     share_cards(sale.slow("one card", 12, strangers("one")), 12);
-    share_cards(
-        sale.slow("pairs", 12, |at| format!("pairwise{at}@gmx.de")),
-        2,
-    );
-    share_cards(
-        sale.hasty("five on a card", 5, |at| format!("m.kranz0{at}@web.de")),
-        5,
-    );
+    share_cards(sale.slow("pairs", 12, |at| format!("pairwise{at}@gmx.de")), 2);
+    share_cards(sale.hasty("five on a card", 5, |at| format!("m.kranz0{at}@web.de")), 5);
     for order in sale.slow("collector", 12, strangers("col")) {
         order.recipients = people(9_000, 1);
     }
@@ -207,10 +177,7 @@ fn each_kind_of_ring_is_one_entry() {
 #[test]
 fn no_household_is_listed() {
     let mut sale = crowd();
-    take(
-        share_cards(sale.hasty("couple", 2, strangers("cpl")), 2),
-        &[4],
-    );
+    take(share_cards(sale.hasty("couple", 2, strangers("cpl")), 2), &[4]);
     share_cards(sale.hasty("family on a card", 5, strangers("fam")), 5);
     share_cards(sale.hasty("family domain", 5, at_domain("olsen.test")), 5);
     take(sale.hasty("large family", 6, at_domain("bauer.test")), &[4]);
@@ -218,23 +185,13 @@ fn no_household_is_listed() {
         sale.hasty("numbered siblings", 3, |at| format!("mueller{at}@web.de")),
         3,
     );
-    share_cards(
-        sale.hasty("tags", 4, |at| format!("home+{}@gmx.de", NAMES[at])),
-        4,
-    );
+    share_cards(sale.hasty("tags", 4, |at| format!("home+{}@gmx.de", NAMES[at])), 4);
     sale.hasty("small office", 8, at_domain("studio.test"));
-    take(
-        sale.hasty("company", 20, at_domain("works.test")),
-        &[1, 2, 2, 3],
-    );
+    take(sale.hasty("company", 20, at_domain("works.test")), &[1, 2, 2, 3]);
     sale.hasty("students", 30, |at| format!("s{}@uni-bonn.de", 4_000 + at));
     sale.hasty("one provider", 30, at_domain("t-online.de"));
-    sale.hasty("years of birth", 8, |at| {
-        format!("katharina{}@gmail.com", 1_984 + at)
-    });
-    sale.hasty("common name", 4, |at| {
-        format!("thomas{}@gmx.de", 7 + 11 * at)
-    });
+    sale.hasty("years of birth", 8, |at| format!("katharina{}@gmail.com", 1_984 + at));
+    sale.hasty("common name", 4, |at| format!("thomas{}@gmx.de", 7 + 11 * at));
     sale.hasty("shops", 12, |at| format!("info@{}.test", NAMES[at]));
     let unlucky = &mut sale.hasty("declined", 1, strangers("dec"))[0];
     (unlucky.refused, unlucky.seats) = (5, 4);

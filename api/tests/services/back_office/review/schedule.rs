@@ -27,10 +27,7 @@ fn each_doubling_is_reviewed_after_30_seconds_and_not_again_by_the_next_leader()
     let sales = sales.map(|(second, orders)| (second, orders, false));
     assert_eq!(reviews(&mut done, &sales), [35, 55, 130]);
     assert_eq!(done.milestone, 512);
-    assert_eq!(
-        reviews(&mut done, &[(0, 1_023, false), (9, 1_024, false)]),
-        [39]
-    );
+    assert_eq!(reviews(&mut done, &[(0, 1_023, false), (9, 1_024, false)]), [39]);
 }
 
 #[test]
@@ -39,13 +36,7 @@ fn a_sale_that_keeps_growing_between_two_milestones_is_reviewed_within_two_minut
         milestone: 1_024,
         ..ResaleWatch::default()
     };
-    let sales = [
-        (0, 1_100),
-        (10, 1_155),
-        (20, 1_156),
-        (100, 1_400),
-        (150, 1_470),
-    ];
+    let sales = [(0, 1_100), (10, 1_155), (20, 1_156), (100, 1_400), (150, 1_470)];
     let sales = sales.map(|(second, orders)| (second, orders, false));
     assert_eq!(reviews(&mut done, &sales), [140]);
 }

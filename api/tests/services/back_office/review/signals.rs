@@ -16,9 +16,7 @@ fn found(orders: &[PaidOrder]) -> Vec<(ReviewSign, u32, u32)> {
     let mut group: Vec<&PaidOrder> = all.of_event(0).collect();
     group.sort_unstable_by_key(|order| (order.opened_at, order.id));
     let found = signals(&all, &group, &[]).into_iter();
-    found
-        .map(|found| (found.sign, found.count, found.events))
-        .collect()
+    found.map(|found| (found.sign, found.count, found.events)).collect()
 }
 
 #[test]
@@ -112,9 +110,6 @@ fn tickets_for_many_coming_evenings_are_a_sign() {
         recipients: people(104, 2),
         ..at(4, order(2, 1))
     };
-    let expected = [
-        (ReviewSign::PassedOn, 6, 0),
-        (ReviewSign::ManyTickets, 4, 0),
-    ];
+    let expected = [(ReviewSign::PassedOn, 6, 0), (ReviewSign::ManyTickets, 4, 0)];
     assert_eq!(found(&[all, other]), expected);
 }

@@ -15,8 +15,8 @@ use self::server::{HANG_UP, SILENCE, Server};
 use super::session::Secret;
 use super::{Smtp, SmtpSettings};
 use crate::{
-    DueMails, Gate, Lane, MailAnswer, MailLimits, MailMetrics, MailSource, MailTransport, Message,
-    NoMessage, Obstacle, serve_mails,
+    DueMails, Gate, Lane, MailAnswer, MailLimits, MailMetrics, MailSource, MailTransport, Message, NoMessage, Obstacle,
+    serve_mails,
 };
 
 fn settings(url: &str) -> SmtpSettings<'_> {
@@ -192,17 +192,8 @@ async fn mails_wait_while_the_password_is_wrong_and_leave_when_it_is_corrected()
     let outbox = Outbox::default();
     outbox.due.lock().expect("no panic").extend(0..40);
     let metrics = MailMetrics::default();
-    let (gate, origin) = (
-        Arc::new(Gate::new(MailLimits::default())),
-        "test".to_owned(),
-    );
-    let worker = serve_mails(
-        outbox.clone(),
-        Arc::new(transport),
-        gate,
-        origin,
-        metrics.clone(),
-    );
+    let (gate, origin) = (Arc::new(Gate::new(MailLimits::default())), "test".to_owned());
+    let worker = serve_mails(outbox.clone(), Arc::new(transport), gate, origin, metrics.clone());
     let worker = tokio::spawn(worker);
     while server.count("AUTH") < 2 {
         tokio::time::sleep(Duration::from_millis(20)).await;
@@ -237,10 +228,7 @@ async fn mails_wait_while_the_password_is_wrong_and_leave_when_it_is_corrected()
     worker.abort();
     let _ = worker.await;
     let text = exposed(&metrics);
-    assert!(
-        !text.contains("mails_blocked{"),
-        "another node leads: {text}"
-    );
+    assert!(!text.contains("mails_blocked{"), "another node leads: {text}");
 }
 
 #[tokio::test]
@@ -270,11 +258,7 @@ async fn a_mail_is_given_up_only_if_its_recipient_does_not_exist() {
             Some(Obstacle::Sender),
         ),
         ("MAIL", HANG_UP, Some(Obstacle::Connection)),
-        (
-            "RCPT",
-            "554 5.7.1 Relay access denied",
-            Some(Obstacle::Refused),
-        ),
+        ("RCPT", "554 5.7.1 Relay access denied", Some(Obstacle::Refused)),
         ("RCPT", "452 4.2.2 mailbox full", Some(Obstacle::Recipient)),
         ("RCPT", SILENCE, Some(Obstacle::Connection)),
         ("RCPT", "550 5.1.1 no such mailbox", None),
@@ -289,19 +273,14 @@ async fn a_mail_is_given_up_only_if_its_recipient_does_not_exist() {
         server.reply(&[(command, reply)]);
         let answer = transport.send("1", &message("ann@example.org")).await;
         let obstacle = match &answer {
-            MailAnswer::Later { obstacle, .. } | MailAnswer::Refused { obstacle, .. } => {
-                Some(*obstacle)
-            }
+            MailAnswer::Later { obstacle, .. } | MailAnswer::Refused { obstacle, .. } => Some(*obstacle),
             MailAnswer::Undeliverable { .. } => None,
             MailAnswer::Sent => panic!("{command} {reply}: not accepted"),
         };
         assert_eq!(obstacle, expected, "{command} {reply}: {answer:?}");
     }
     server.reply(&[]);
-    assert_eq!(
-        transport.send("1", &message("ann@example.org")).await,
-        MailAnswer::Sent
-    );
+    assert_eq!(transport.send("1", &message("ann@example.org")).await, MailAnswer::Sent);
 }
 
 #[tokio::test]
@@ -309,33 +288,21 @@ async fn user_and_password_are_decoded_and_the_greeting_is_a_host_name() {
     let server = Server::start(&[]).await;
     let url = format!("smtp://user%40example.org:p%40ss@{}", server.address);
     let transport = open(settings(&url));
-    assert_eq!(
-        transport.send("1", &message("ann@example.org")).await,
-        MailAnswer::Sent
-    );
+    assert_eq!(transport.send("1", &message("ann@example.org")).await, MailAnswer::Sent);
     // "\0user@example.org\0p@ss" in Base64.
-    assert_eq!(
-        server.count("AUTH PLAIN AHVzZXJAZXhhbXBsZS5vcmcAcEBzcw=="),
-        1
-    );
+    assert_eq!(server.count("AUTH PLAIN AHVzZXJAZXhhbXBsZS5vcmcAcEBzcw=="), 1);
     assert_eq!(server.count("EHLO example.org"), 1);
 
     let named = open(SmtpSettings {
         hello_name: Some("shop.example.org"),
         ..settings(&url)
     });
-    assert_eq!(
-        named.send("1", &message("ann@example.org")).await,
-        MailAnswer::Sent
-    );
+    assert_eq!(named.send("1", &message("ann@example.org")).await, MailAnswer::Sent);
     assert_eq!(server.count("EHLO shop.example.org"), 1);
     // The first releases took the name from the path.
     let url = format!("smtp://{}/box.example.org", server.address);
     let named = open(settings(&url));
-    assert_eq!(
-        named.send("1", &message("ann@example.org")).await,
-        MailAnswer::Sent
-    );
+    assert_eq!(named.send("1", &message("ann@example.org")).await, MailAnswer::Sent);
     assert_eq!(server.count("EHLO box.example.org"), 1);
 }
 
@@ -345,17 +312,11 @@ async fn a_session_is_used_for_several_mails_until_the_server_ends_it() {
     let url = format!("smtp://{}", server.address);
     let transport = open(settings(&url));
     for _ in 0..3 {
-        assert_eq!(
-            transport.send("1", &message("ann@example.org")).await,
-            MailAnswer::Sent
-        );
+        assert_eq!(transport.send("1", &message("ann@example.org")).await, MailAnswer::Sent);
     }
     assert_eq!(server.look(|records| records.connections), 1);
     let mail = server.look(|records| records.mails[0].clone());
-    assert!(
-        mail.contains("are.\n..\n..Enjoy\n"),
-        "dots are doubled: {mail}"
-    );
+    assert!(mail.contains("are.\n..\n..Enjoy\n"), "dots are doubled: {mail}");
     // A mail that finds its session ended is sent in a new one.
     for (number, reply) in [
         (2, "421 4.7.0 too many mails in this session"),
@@ -365,10 +326,7 @@ async fn a_session_is_used_for_several_mails_until_the_server_ends_it() {
         (5, "554 too many mails in this session"),
     ] {
         server.look(|records| records.next_replies.insert("MAIL", reply));
-        assert_eq!(
-            transport.send("1", &message("ann@example.org")).await,
-            MailAnswer::Sent
-        );
+        assert_eq!(transport.send("1", &message("ann@example.org")).await, MailAnswer::Sent);
         assert_eq!(server.look(|records| records.connections), number);
     }
     assert_eq!(server.count("DATA"), 7, "no mail is sent twice");
@@ -390,10 +348,7 @@ async fn an_access_token_replaces_the_password() {
         secret,
         ..settings(&url)
     });
-    assert_eq!(
-        transport.send("1", &message("ann@example.org")).await,
-        MailAnswer::Sent
-    );
+    assert_eq!(transport.send("1", &message("ann@example.org")).await, MailAnswer::Sent);
     // "user=tickets\x01auth=Bearer token\x01\x01" in Base64.
     assert_eq!(
         server.count("AUTH XOAUTH2 dXNlcj10aWNrZXRzAWF1dGg9QmVhcmVyIHRva2VuAQE="),

@@ -13,11 +13,7 @@ fn start_worker(server: &Server, count: u32) -> (Outbox, Arc<Gate>, MailMetrics)
     start_worker_with(transport, Outbox::default(), count)
 }
 
-fn start_worker_with(
-    transport: Smtp,
-    outbox: Outbox,
-    count: u32,
-) -> (Outbox, Arc<Gate>, MailMetrics) {
+fn start_worker_with(transport: Smtp, outbox: Outbox, count: u32) -> (Outbox, Arc<Gate>, MailMetrics) {
     let (transport, metrics) = (Arc::new(transport), MailMetrics::default());
     outbox.due.lock().expect("no panic").extend(0..count);
     let gate = Arc::new(Gate::new(MailLimits::default()));
@@ -50,10 +46,7 @@ fn is_blocked(metrics: &MailMetrics, cause: &str, count: u32) -> bool {
 #[tokio::test]
 async fn refused_recipients_hold_up_no_other_mail_whatever_the_step_and_the_reply() {
     for refusal in [
-        (
-            "END",
-            "554 Transaction failed: Domain contains illegal character",
-        ),
+        ("END", "554 Transaction failed: Domain contains illegal character"),
         ("END", "454 4.7.0 try again later"),
         ("END", HANG_UP),
         ("DATA", "554 5.5.1 no valid recipients"),
@@ -77,24 +70,15 @@ async fn refused_recipients_hold_up_no_other_mail_whatever_the_step_and_the_repl
 #[tokio::test]
 async fn a_server_that_refuses_everything_raises_its_alert_and_no_mail_is_lost() {
     for (reply, cause) in [
-        (
-            "554 Message rejected: Email address is not verified.",
-            "refused",
-        ),
-        (
-            "454 Throttling failure: Daily message quota exceeded.",
-            "connection",
-        ),
+        ("554 Message rejected: Email address is not verified.", "refused"),
+        ("454 Throttling failure: Daily message quota exceeded.", "connection"),
     ] {
         let server = Server::start(&[("END", reply)]).await;
         let (outbox, gate, metrics) = start_worker(&server, 40);
         until(&gate, || is_blocked(&metrics, cause, 40)).await;
         assert_eq!(outbox.due_count(), 40);
         assert!(gate.is_refusing());
-        until(&gate, || {
-            exposed(&metrics).contains("mails_refused_in_a_row 40\n")
-        })
-        .await;
+        until(&gate, || exposed(&metrics).contains("mails_refused_in_a_row 40\n")).await;
         let connections = server.look(|records| records.connections);
         assert!(connections <= 14, "a refusal does not end its session");
 
@@ -150,10 +134,7 @@ async fn a_single_refusal_is_not_reported_as_a_failure_of_the_server() {
 #[tokio::test]
 async fn a_refused_parameter_that_only_this_recipient_needs_is_not_a_refused_sender() {
     let server = Server::start(&[
-        (
-            "EHLO",
-            "250-mail.example.org\r\n250-8BITMIME\r\n250 SMTPUTF8",
-        ),
+        ("EHLO", "250-mail.example.org\r\n250-8BITMIME\r\n250 SMTPUTF8"),
         ("MAIL", "555 5.5.4 unsupported option"),
     ])
     .await;

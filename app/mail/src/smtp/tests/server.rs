@@ -74,19 +74,10 @@ impl Server {
         let mut is_chosen = true;
         loop {
             let line = read_line(&mut stream).await?;
-            let word = line
-                .split([' ', ':'])
-                .next()
-                .unwrap_or_default()
-                .to_uppercase();
+            let word = line.split([' ', ':']).next().unwrap_or_default().to_uppercase();
             if word == "RCPT" {
                 let to = line.split(['<', '>']).nth(1)?;
-                is_chosen = self.look(|records| {
-                    records
-                        .chosen_recipients
-                        .as_ref()
-                        .is_none_or(|all| all.contains(to))
-                });
+                is_chosen = self.look(|records| records.chosen_recipients.as_ref().is_none_or(|all| all.contains(to)));
             }
             self.look(|records| records.commands.push(line));
             let usual = match word.as_str() {
@@ -117,12 +108,7 @@ impl Server {
     }
 
     /// Returns whether the command was accepted. `None` ends the connection.
-    async fn answer(
-        &self,
-        stream: &mut BufReader<TcpStream>,
-        word: &str,
-        usual: &str,
-    ) -> Option<bool> {
+    async fn answer(&self, stream: &mut BufReader<TcpStream>, word: &str, usual: &str) -> Option<bool> {
         let chosen = self.look(|records| {
             let next = records.next_replies.remove(word);
             next.or_else(|| records.replies.get(word).copied())

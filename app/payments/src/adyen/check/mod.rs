@@ -24,9 +24,7 @@ const KEY_SETTINGS: &str = "payments.url, secret_key_file and merchant_account";
 
 fn has_ids(report: &[u8]) -> bool {
     let mut reader = csv::Reader::from_reader(report);
-    reader
-        .headers()
-        .is_ok_and(|all| all.iter().any(|it| it == IDS))
+    reader.headers().is_ok_and(|all| all.iter().any(|it| it == IDS))
 }
 
 /// Describes an unexpected answer of Adyen as a text for the operator. It names `settings` only if Adyen has refused the request.
@@ -41,11 +39,7 @@ fn describe(answer: Option<(u16, Value)>, settings: &str) -> String {
 }
 
 impl Adyen {
-    pub(super) async fn check_account(
-        &self,
-        currencies: &[String],
-        now: Timestamp,
-    ) -> Vec<Finding> {
+    pub(super) async fn check_account(&self, currencies: &[String], now: Timestamp) -> Vec<Finding> {
         let mut findings = Vec::new();
         let any = currencies.is_empty().then_some(None);
         for currency in currencies.iter().map(|it| Some(it.as_str())).chain(any) {
@@ -95,9 +89,7 @@ impl Adyen {
                 );
                 Finding::new(Verdict::Stops, "reports", text)
             }
-            Ok(Some(_)) => {
-                Finding::new(Verdict::Works, "reports", "settlement reports can be read")
-            }
+            Ok(Some(_)) => Finding::new(Verdict::Works, "reports", "settlement reports can be read"),
             Ok(None) => {
                 let text = format!(
                     "settlement report {} does not exist. Subscribe to it as CSV, and see payments.first_report",
@@ -145,8 +137,7 @@ impl Adyen {
             return Ok(Finding::new(Verdict::Works, "methods", text));
         }
         let anywhere = self.offered(currency, None).await?;
-        let (hidden, lacking): (Vec<&str>, Vec<&str>) =
-            missing.iter().partition(|it| anywhere.contains(it));
+        let (hidden, lacking): (Vec<&str>, Vec<&str>) = missing.iter().partition(|it| anywhere.contains(it));
         let mut causes = Vec::new();
         if !lacking.is_empty() {
             causes.push(format!("the merchant account lacks {}", lacking.join(", ")));
@@ -166,11 +157,7 @@ impl Adyen {
 
     /// Asks Adyen which of the configured payment methods it offers for a currency and a country. Passing `None` for either one omits that
     /// filter.
-    async fn offered(
-        &self,
-        currency: Option<&str>,
-        country: Option<&str>,
-    ) -> Result<Vec<&'static str>, String> {
+    async fn offered(&self, currency: Option<&str>, country: Option<&str>) -> Result<Vec<&'static str>, String> {
         let mut body = json!({
             "merchantAccount": self.merchant_account, "allowedPaymentMethods": self.methods,
         });

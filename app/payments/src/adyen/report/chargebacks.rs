@@ -23,9 +23,7 @@ impl Chargebacks {
         };
         // A dispute can be booked in several parts, such as installments.
         match self.0.iter_mut().find(|it| it.id == id) {
-            Some(known) if known.status == Won => {
-                (known.status, known.amount) = (ChargedBack, amount)
-            }
+            Some(known) if known.status == Won => (known.status, known.amount) = (ChargedBack, amount),
             Some(known) => known.amount = known.amount.saturating_add(amount),
             None => self.0.push(Dispute {
                 id,

@@ -105,8 +105,7 @@ impl Adyen {
                 let delay_ms = self.report_delay.as_secs() * 1_000;
                 let until = Timestamp(newest.0.saturating_sub(delay_ms));
                 let listed = payments.into_iter();
-                let listed =
-                    listed.filter_map(|(id, sums): (String, Sums)| sums.listed(id.into(), until));
+                let listed = listed.filter_map(|(id, sums): (String, Sums)| sums.listed(id.into(), until));
                 return Ok(PaymentPage {
                     payments: listed.filter(|it| it.created_at >= since).collect(),
                     next: None,
@@ -125,11 +124,7 @@ impl Adyen {
     ///
     /// The report states times in the time zone of the Adyen account, but they are read as UTC. The resulting error of some hours is
     /// harmless, because Usher already allows a longer delay for a payment to appear in the reports.
-    async fn add_report(
-        &self,
-        file: &[u8],
-        payments: &mut BTreeMap<String, Sums>,
-    ) -> Result<Timestamp, String> {
+    async fn add_report(&self, file: &[u8], payments: &mut BTreeMap<String, Sums>) -> Result<Timestamp, String> {
         let mut reader = csv::Reader::from_reader(file);
         let header = reader.headers().map_err(|error| error.to_string())?.clone();
         let mut newest = Timestamp(0);
@@ -149,9 +144,7 @@ impl Adyen {
                     sums.call = call.filter(|it| it.step == PaymentStep::Authorize);
                 }
                 let added = balances::add(&mut sums.settlement.balances, &line);
-                added
-                    .and(sums.add(&line, at))
-                    .ok_or_else(|| wrong("an amount"))?;
+                added.and(sums.add(&line, at)).ok_or_else(|| wrong("an amount"))?;
             }
             if index % LINES_PER_TURN == LINES_PER_TURN - 1 {
                 tokio::task::yield_now().await;

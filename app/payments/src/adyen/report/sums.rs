@@ -60,12 +60,7 @@ impl Sums {
             self.fees.len() - 1
         });
         let sum = &mut self.fees[at].1;
-        for fee in [
-            line.commission,
-            line.markup,
-            line.scheme_fees,
-            line.interchange,
-        ] {
+        for fee in [line.commission, line.markup, line.scheme_fees, line.interchange] {
             *sum = sum.checked_add(read_decimal(fee, line.net_currency)?)?;
         }
         Some(())
@@ -88,21 +83,16 @@ impl Sums {
                 self.settlement.has_installments = true;
                 self.settle(line, amount, at)?;
             }
-            "SettledReversed" => {
-                self.uncleared_capture = self.uncleared_capture.checked_add(amount)?
-            }
+            "SettledReversed" => self.uncleared_capture = self.uncleared_capture.checked_add(amount)?,
             "CaptureFailed" => {
                 deduct(&mut self.uncleared_capture, amount);
                 self.failed = self.failed.checked_add(amount)?;
                 self.fail(SuspensionCause::CaptureFailed, line, amount, at);
             }
-            "Refunded"
-            | "RefundedExternally"
-            | "RefundedExternallyWithInfo"
-            | "RefundedInstallment" => self.refund(line, credit.checked_neg()?, at)?,
-            "RefundNotCleared" => self
-                .uncleared_refunds
-                .push((line.own_id().to_owned(), credit)),
+            "Refunded" | "RefundedExternally" | "RefundedExternallyWithInfo" | "RefundedInstallment" => {
+                self.refund(line, credit.checked_neg()?, at)?
+            }
+            "RefundNotCleared" => self.uncleared_refunds.push((line.own_id().to_owned(), credit)),
             "RefundFailed" | "RefundedReversed" => {
                 self.clear_refund(line, credit);
                 self.refunded = self.refunded.checked_sub(credit)?;
@@ -164,10 +154,7 @@ impl Sums {
             // A refund can be booked in several parts, such as installments.
             match refunds.find(|it| !id.is_empty() && it.id == id) {
                 Some(known) => known.amount = known.amount.checked_add(amount)?,
-                None => self
-                    .settlement
-                    .refunds
-                    .push(ListedRefund { id, amount, at }),
+                None => self.settlement.refunds.push(ListedRefund { id, amount, at }),
             }
         }
         Some(())
@@ -178,8 +165,7 @@ impl Sums {
     fn fail(&mut self, cause: SuspensionCause, line: &Line<'_>, amount: Money, at: Timestamp) {
         let id = line.own_id().to_owned();
         let is_earlier = |it: &ListedFailure| {
-            let is_same =
-                cause == SuspensionCause::CaptureFailed || (&it.id, it.amount) == (&id, amount);
+            let is_same = cause == SuspensionCause::CaptureFailed || (&it.id, it.amount) == (&id, amount);
             it.cause == cause && it.repeated_at.is_some() && is_same
         };
         self.settlement.failures.retain(|it| !is_earlier(it));
@@ -193,16 +179,10 @@ impl Sums {
         });
     }
 
-    pub(super) fn listed(
-        mut self,
-        reference: PaymentRef,
-        complete_until: Timestamp,
-    ) -> Option<ListedPayment> {
+    pub(super) fn listed(mut self, reference: PaymentRef, complete_until: Timestamp) -> Option<ListedPayment> {
         self.settlement.complete_until = complete_until;
         let refunded = Money(u64::try_from(self.refunded).unwrap_or_default());
-        let captured = self
-            .settled
-            .saturating_sub(refunded.saturating_add(self.failed));
+        let captured = self.settled.saturating_sub(refunded.saturating_add(self.failed));
         let mut disputes = self.chargebacks.0;
         let lost = disputes.iter();
         let lost = lost.filter(|it| it.status == DisputeStatus::ChargedBack);
@@ -223,10 +203,7 @@ impl Sums {
             Some(Fee { amount, currency })
         });
         let fee = fees.next().flatten();
-        self.settlement.further_fees = fees
-            .flatten()
-            .filter(|it| it.amount.is_positive())
-            .collect();
+        self.settlement.further_fees = fees.flatten().filter(|it| it.amount.is_positive()).collect();
         let origin = self.call.map(|it| (it.origin.key, it.origin.order));
         let (key, order) = origin.unwrap_or_default();
         Some(ListedPayment {

@@ -14,15 +14,14 @@ type Line = (&'static str, &'static str, i64);
 const SETTLED: Line = ("Settled", "C", 100);
 
 fn read(lines: &[Line]) -> (ListedPayment, Settlement) {
-    let mut file = "Merchant Account,Psp Reference,Merchant Reference,Creation Date,Type,Modification Reference,Gross Currency,\
+    let mut file =
+        "Merchant Account,Psp Reference,Merchant Reference,Creation Date,Type,Modification Reference,Gross Currency,\
         Gross Debit (GC),Gross Credit (GC),Net Currency\n"
-        .to_owned();
+            .to_owned();
     for (kind, id, credit) in lines {
         let (kind, currency) = kind.split_once(' ').unwrap_or((kind, "EUR"));
         let (debit, credit) = ((-credit).max(0), credit.max(&0));
-        file += &format!(
-            "OperaECOM,P,x,2027-01-02 03:04:05,{kind},{id},{currency},{debit},{credit},EUR\n"
-        );
+        file += &format!("OperaECOM,P,x,2027-01-02 03:04:05,{kind},{id},{currency},{debit},{credit},EUR\n");
     }
     read_file(file)
 }
@@ -49,10 +48,7 @@ fn assert_disputes(lines: &[Line], expected: &[(&str, DisputeStatus, u64)]) {
 #[test]
 fn the_balance_has_lines_of_every_type_and_provisional_ones_are_no_refunds_or_failures() {
     let (refund, uncleared) = (("Refunded", "R", -50), ("RefundNotCleared", "R", 50));
-    let (reversed, installment) = (
-        ("SettledReversed", "C", -100),
-        ("SettledInstallment", "C", 50),
-    );
+    let (reversed, installment) = (("SettledReversed", "C", -100), ("SettledInstallment", "C", 50));
     // Balance, its uncleared part, captured and refunded.
     #[rustfmt::skip] // it is a table
     let cases: [(&[Line], [i64; 4]); 10] = [
@@ -70,12 +66,7 @@ fn the_balance_has_lines_of_every_type_and_provisional_ones_are_no_refunds_or_fa
     for (lines, expected) in cases {
         let (payment, settlement) = read(lines);
         let [captured, refunded] = [payment.captured.0, payment.refunded.0].map(u64::cast_signed);
-        let found = [
-            settlement.balances["EUR"],
-            settlement.uncleared,
-            captured,
-            refunded,
-        ];
+        let found = [settlement.balances["EUR"], settlement.uncleared, captured, refunded];
         assert_eq!(found.map(|it| it / 100), expected, "{lines:?}");
         assert!(
             payment.disputes.is_empty() && settlement.failures.is_empty(),
@@ -83,10 +74,7 @@ fn the_balance_has_lines_of_every_type_and_provisional_ones_are_no_refunds_or_fa
         );
     }
     let (payment, settlement) = read(&[SETTLED, ("Chargeback USD", "D", -108)]);
-    assert_eq!(
-        (settlement.balances["USD"], payment.disputed.0),
-        (-10_800, 0)
-    );
+    assert_eq!((settlement.balances["USD"], payment.disputed.0), (-10_800, 0));
 }
 
 #[test]
@@ -108,10 +96,7 @@ fn fees_of_different_payout_currencies_are_kept_apart() {
 
 #[test]
 fn each_dispute_is_kept_apart_with_and_without_its_id() {
-    let (taken, back) = (
-        |id| ("Chargeback", id, -100),
-        |id| ("ChargebackReversed", id, 100),
-    );
+    let (taken, back) = (|id| ("Chargeback", id, -100), |id| ("ChargebackReversed", id, 100));
     assert_disputes(
         &[taken("A"), taken("B"), back("B")],
         &[("A", ChargedBack, 100), ("B", Won, 100)],
@@ -124,12 +109,7 @@ fn each_dispute_is_kept_apart_with_and_without_its_id() {
         &[taken(""), taken("P"), back("")],
         &[("P.10000.1", Won, 100), ("P.10000.3", ChargedBack, 100)],
     );
-    let again = [
-        taken("A"),
-        back("A"),
-        ("SecondChargeback", "A", -100),
-        back("A"),
-    ];
+    let again = [taken("A"), back("A"), ("SecondChargeback", "A", -100), back("A")];
     assert_disputes(&again[..3], &[("A", Won, 100), ("A.2", ChargedBack, 100)]);
     assert_disputes(&again, &[("A", Won, 100), ("A.2", Won, 100)]);
     assert_disputes(
@@ -146,24 +126,12 @@ fn failures_are_listed_with_their_repetitions() {
         Vec::from_iter(failures.map(|it| (it.cause, it.repeated_at.is_some())))
     };
     let failed = ("CaptureFailed", "C", -100);
-    assert_eq!(
-        failures(&[SETTLED, failed, SETTLED]),
-        [(CaptureFailed, true)]
-    );
-    assert_eq!(
-        failures(&[SETTLED, failed, SETTLED, failed]),
-        [(CaptureFailed, false)]
-    );
+    assert_eq!(failures(&[SETTLED, failed, SETTLED]), [(CaptureFailed, true)]);
+    assert_eq!(failures(&[SETTLED, failed, SETTLED, failed]), [(CaptureFailed, false)]);
     let (refund, failed) = (("Refunded", "R", -50), ("RefundFailed", "R", 50));
-    assert_eq!(
-        failures(&[SETTLED, refund, failed, refund]),
-        [(RefundFailed, true)]
-    );
+    assert_eq!(failures(&[SETTLED, refund, failed, refund]), [(RefundFailed, true)]);
     let other = ("Refunded", "S", -50);
-    assert_eq!(
-        failures(&[SETTLED, refund, failed, other]),
-        [(RefundFailed, false)]
-    );
+    assert_eq!(failures(&[SETTLED, refund, failed, other]), [(RefundFailed, false)]);
     let returned = [SETTLED, refund, ("RefundedReversed", "R", 50), refund];
     assert_eq!(failures(&returned), [(RefundFailed, false)]);
     assert!(read(&returned).1.failures[0].is_final);

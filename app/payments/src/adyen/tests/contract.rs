@@ -139,10 +139,7 @@ fn adyens_client_accepts_the_requests_answers_webhooks_and_signatures() {
     for (file, path, ..) in ENDPOINTS {
         let file = format!("@adyen/api-library/lib/src/services/checkout/{file}.js");
         let client = std::fs::read_to_string(packages.join(file)).expect("the client");
-        assert!(
-            client.contains(&format!("{{this.baseUrl}}{path}`")),
-            "{path}"
-        );
+        assert!(client.contains(&format!("{{this.baseUrl}}{path}`")), "{path}");
         assert!(client.contains("adyen.com/v71\""), "another version");
     }
 
@@ -169,9 +166,6 @@ fn adyens_client_accepts_the_requests_answers_webhooks_and_signatures() {
         assert_eq!(ours.is_ok(), *is_valid, "{item}");
     }
     let valid = verdicts.iter().filter(|it| **it).count();
-    assert!(
-        (4 * events.len()..items.len() / 2).contains(&valid),
-        "{valid}"
-    );
+    assert!((4 * events.len()..items.len() / 2).contains(&valid), "{valid}");
     eprintln!("{} signatures, {valid} valid", items.len());
 }

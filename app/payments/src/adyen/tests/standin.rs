@@ -11,8 +11,8 @@ use test_adyen::{API_KEY, Account, HMAC_KEY};
 
 use crate::adyen::{AdyenRequest, AdyenServer, connect_adyen};
 use crate::{
-    AdyenSettings, AttemptName, GatewayAnswer, Notice, NoticeError, NoticeRequest, PaymentCall,
-    PaymentGateway, ProviderSettings, payment_key,
+    AdyenSettings, AttemptName, GatewayAnswer, Notice, NoticeError, NoticeRequest, PaymentCall, PaymentGateway,
+    ProviderSettings, payment_key,
 };
 
 pub(crate) const MERCHANT: &str = "OperaECOM";
@@ -157,9 +157,7 @@ impl StandIn {
 impl AdyenServer for StandIn {
     fn send<'a>(&'a self, request: AdyenRequest<'a>) -> BoxFuture<'a, Option<(u16, Vec<u8>)>> {
         let (method, path) = (request.method, request.path);
-        let (status, mut body) = self
-            .account()
-            .answer(method, path, request.headers, request.body);
+        let (status, mut body) = self.account().answer(method, path, request.headers, request.body);
         if !request.is_report {
             self.exchanges.lock().expect("no panic").push(Exchange {
                 path: path.to_owned(),
@@ -168,12 +166,7 @@ impl AdyenServer for StandIn {
                 answer: String::from_utf8_lossy(&body).into_owned(),
             });
         } else if path.ends_with("_1.csv") {
-            body = self
-                .report
-                .lock()
-                .expect("no panic")
-                .clone()
-                .unwrap_or(body);
+            body = self.report.lock().expect("no panic").clone().unwrap_or(body);
         }
         ready(Some((status, body))).boxed()
     }

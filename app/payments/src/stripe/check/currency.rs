@@ -16,9 +16,7 @@ impl Stripe {
     /// Checks that Stripe accepts payments in a currency. It sends the parameters of a real payment, but with an amount that is too
     /// small and a token that does not exist, so nothing is charged.
     pub(super) async fn check_currency(&self, currency: &str) -> Finding {
-        let finding = |verdict, text: String| {
-            Finding::new(verdict, "currency", format!("{currency}: {text}"))
-        };
+        let finding = |verdict, text: String| Finding::new(verdict, "currency", format!("{currency}: {text}"));
         let call = PaymentCall {
             key: NOTHING.to_owned(),
             order: NOTHING.to_owned(),
@@ -52,13 +50,8 @@ impl Stripe {
         };
         match body["error"]["code"].as_str() {
             // Stripe refused only the deliberately invalid amount or token.
-            Some("amount_too_small" | "resource_missing") => {
-                finding(Works, "payments are accepted".to_owned())
-            }
-            _ => finding(
-                Stops,
-                format!("payments are refused: {}", message_of(&body)),
-            ),
+            Some("amount_too_small" | "resource_missing") => finding(Works, "payments are accepted".to_owned()),
+            _ => finding(Stops, format!("payments are refused: {}", message_of(&body))),
         }
     }
 }

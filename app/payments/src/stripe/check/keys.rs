@@ -38,18 +38,10 @@ impl Stripe {
     pub(super) async fn check_key_pair(&self) -> Finding {
         let finding = |verdict, text: String| Finding::new(verdict, "key pair", text);
         let wrong = |why: &str| finding(Stops, format!("payments.publishable_key: {why}"));
-        let unknown = |why: &str| {
-            finding(
-                NotChecked,
-                format!("the keys may belong to different accounts: {why}"),
-            )
-        };
+        let unknown = |why: &str| finding(NotChecked, format!("the keys may belong to different accounts: {why}"));
         let authorization = format!("Bearer {}", self.publishable_key);
         let form = "pii[id_number]=000000000";
-        let token = match self
-            .send_as(&authorization, "POST", "/v1/tokens", form)
-            .await
-        {
+        let token = match self.send_as(&authorization, "POST", "/v1/tokens", form).await {
             Some((200, token)) => token,
             Some((401, body)) => return wrong(&message_of(&body)),
             Some((_, body)) => return unknown(&message_of(&body)),

@@ -16,9 +16,7 @@ const PARTS_OF_CARD: [&str; 4] = ["apple_pay", "cartes_bancaires", "google_pay",
 
 impl Stripe {
     /// See [`crate::PaymentGateway::dashboard_methods`].
-    pub(in crate::stripe) async fn read_dashboard_methods(
-        &self,
-    ) -> Result<Option<Vec<String>>, String> {
+    pub(in crate::stripe) async fn read_dashboard_methods(&self) -> Result<Option<Vec<String>>, String> {
         let reply = self.ask("GET", PATH, "", RIGHT).await.ok_or(NO_ANSWER)?;
         // `check_methods` reports why the list cannot be read.
         let list = resource_of(Some(reply)).unwrap_or_default();
@@ -41,12 +39,10 @@ impl Stripe {
     /// The methods that are on in the account's default configuration; `None` if `list` has none.
     fn switched_on<'a>(&self, list: &'a Value) -> Option<Vec<&'a str>> {
         let mut configurations = list["data"].as_array()?.iter();
-        let used =
-            configurations.find(|it| it["is_default"] == true && it["application"].is_null())?;
+        let used = configurations.find(|it| it["is_default"] == true && it["application"].is_null())?;
         // `available` also needs Stripe's approval of the account, which test payments do not.
         let is_on = |state: &Value| {
-            state["available"] == true
-                || (!self.is_live && state["display_preference"]["value"] == "on")
+            state["available"] == true || (!self.is_live && state["display_preference"]["value"] == "on")
         };
         let on = used.as_object()?.iter().filter(|(_, state)| is_on(state));
         let names = on.map(|(name, _)| name.as_str());
@@ -64,8 +60,7 @@ impl Stripe {
             return vec![Finding::new(NotChecked, "methods", text)];
         };
         let own: Vec<&str> = self.methods.iter().map(|method| method.name).collect();
-        let (on, off): (Vec<&str>, Vec<&str>) =
-            own.iter().copied().partition(|name| others.contains(name));
+        let (on, off): (Vec<&str>, Vec<&str>) = own.iter().copied().partition(|name| others.contains(name));
         others.retain(|name| !own.contains(name));
         let (unlisted, unsupported): (Vec<&str>, Vec<&str>) = others
             .into_iter()
@@ -73,11 +68,7 @@ impl Stripe {
 
         let if_off = if on.is_empty() { Stops } else { Warning };
         // A list in the settings is the operator's choice.
-        let if_unlisted = if self.has_default_methods {
-            Warning
-        } else {
-            Works
-        };
+        let if_unlisted = if self.has_default_methods { Warning } else { Works };
         let groups = [
             (Works, "buyers can pay with", on),
             (if_off, "switched off in Stripe's dashboard:", off),
@@ -93,9 +84,8 @@ impl Stripe {
             ),
         ];
         let groups = groups.into_iter().filter(|(_, _, names)| !names.is_empty());
-        let findings = groups.map(|(verdict, text, names)| {
-            Finding::new(verdict, "methods", format!("{text} {}", names.join(", ")))
-        });
+        let findings = groups
+            .map(|(verdict, text, names)| Finding::new(verdict, "methods", format!("{text} {}", names.join(", "))));
         findings.collect()
     }
 }

@@ -102,10 +102,7 @@ impl Stripe {
     /// Fetches Stripe's id of the account to which the API key belongs; `None` if the key may not read it. See
     /// [`crate::PaymentGateway::account_id`].
     pub(super) async fn read_account_id(&self) -> Result<Option<String>, String> {
-        match self
-            .ask("GET", "/v1/account", "", "connected_account_read")
-            .await
-        {
+        match self.ask("GET", "/v1/account", "", "connected_account_read").await {
             Some(Reply::Done(account)) => Ok(account["id"].as_str().map(str::to_owned)),
             Some(Reply::Forbidden(_)) => Ok(None),
             Some(Reply::Refused(body)) => Err(message_of(&body)),
@@ -116,9 +113,7 @@ impl Stripe {
     /// Sends one request to Stripe while checking an account's setup, and classifies the reply as done, refused or forbidden. `right` names
     /// the permission that the API key needs for the request. Returns `None` as [`Self::send_as`] does.
     async fn ask(&self, method: &str, path: &str, form: &str, right: &str) -> Option<Reply> {
-        let (status, body) = self
-            .send_as(&self.authorization, method, path, form)
-            .await?;
+        let (status, body) = self.send_as(&self.authorization, method, path, form).await?;
         Some(match (status, missing_right(&body, right)) {
             (401 | 403, Some(name)) => Reply::Forbidden(name),
             (403, None) => Reply::Forbidden(dashboard_name(right)),
@@ -128,13 +123,7 @@ impl Stripe {
     }
 
     /// Returns `None` if Stripe does not answer, has an outage, or if the error is that of a proxy. None of these is a fault of the key.
-    async fn send_as(
-        &self,
-        authorization: &str,
-        method: &str,
-        path: &str,
-        form: &str,
-    ) -> Option<(u16, Value)> {
+    async fn send_as(&self, authorization: &str, method: &str, path: &str, form: &str) -> Option<(u16, Value)> {
         let request = Request {
             method,
             path,
@@ -158,41 +147,27 @@ impl Stripe {
         for (method, path, form, right, verdict, effect) in RIGHTS {
             let (verdict, text) = match self.ask(method, path, form, right).await {
                 Some(Reply::Done(_) | Reply::Refused(_)) => continue,
-                Some(Reply::Forbidden(name)) => {
-                    (verdict, format!("the key lacks {name}: {effect}"))
-                }
-                None => (
-                    NotChecked,
-                    format!("{NO_ANSWER} about {}", dashboard_name(right)),
-                ),
+                Some(Reply::Forbidden(name)) => (verdict, format!("the key lacks {name}: {effect}")),
+                None => (NotChecked, format!("{NO_ANSWER} about {}", dashboard_name(right))),
             };
             missing.push(Finding::new(verdict, "rights", text));
         }
         if missing.is_empty() {
-            missing.push(Finding::new(
-                Works,
-                "rights",
-                "the key has all that a sale needs",
-            ));
+            missing.push(Finding::new(Works, "rights", "the key has all that a sale needs"));
         }
         missing
     }
 
     /// Checks that Stripe lets the account take payments. Also returns the account's default currency, if it could be read.
     async fn check_profile(&self) -> (Finding, Option<String>) {
-        let account = match self
-            .look("account", "/v1/account", "connected_account_read")
-            .await
-        {
+        let account = match self.look("account", "/v1/account", "connected_account_read").await {
             Ok(account) => account,
             Err(finding) => return (finding, None),
         };
         let name = account["settings"]["dashboard"]["display_name"].as_str();
         let name = name.unwrap_or("has no name");
         let finding = if account["charges_enabled"] == false {
-            let text = format!(
-                "{name}: Stripe does not let it take real payments yet. Complete it in the dashboard"
-            );
+            let text = format!("{name}: Stripe does not let it take real payments yet. Complete it in the dashboard");
             // Test payments work before Stripe has verified the business.
             let verdict = if self.is_live { Stops } else { Warning };
             Finding::new(verdict, "account", text)
@@ -208,9 +183,7 @@ impl Stripe {
 fn resource_of(reply: Option<Reply>) -> Result<Value, String> {
     match reply {
         Some(Reply::Done(body)) => Ok(body),
-        Some(Reply::Forbidden(name)) => {
-            Err(format!("the key lacks {name}, which a sale does not need"))
-        }
+        Some(Reply::Forbidden(name)) => Err(format!("the key lacks {name}, which a sale does not need")),
         Some(Reply::Refused(body)) => Err(message_of(&body)),
         None => Err(NO_ANSWER.to_owned()),
     }

@@ -26,10 +26,7 @@ impl Stripe {
     ) -> Result<RegisteredWebhook, WebhookError> {
         let url = format!("{}{}", self.shop_url, self.webhook_route());
         let present = self.endpoints_at(&url).await?;
-        if let Some(taken) = present
-            .iter()
-            .find(|it| self.needed_to_delete(it) > Some(replace))
-        {
+        if let Some(taken) = present.iter().find(|it| self.needed_to_delete(it) > Some(replace)) {
             return Err(WebhookError::Taken(id_of(taken).to_owned()));
         }
 
@@ -54,10 +51,7 @@ impl Stripe {
             if other == id {
                 continue;
             }
-            if self
-                .needed_to_delete(&endpoint)
-                .is_some_and(|needed| needed <= replace)
-            {
+            if self.needed_to_delete(&endpoint).is_some_and(|needed| needed <= replace) {
                 let path = format!("{PATH}/{other}");
                 self.call_endpoints("DELETE", &path, "").await?;
             } else {
@@ -84,12 +78,7 @@ impl Stripe {
         }
     }
 
-    async fn call_endpoints(
-        &self,
-        method: &str,
-        path: &str,
-        body: &str,
-    ) -> Result<Value, WebhookError> {
+    async fn call_endpoints(&self, method: &str, path: &str, body: &str) -> Result<Value, WebhookError> {
         let why = match self.ask(method, path, body, RIGHT).await {
             Some(Reply::Done(answer)) => return Ok(answer),
             // This right includes that to read.

@@ -12,10 +12,7 @@ const RESOURCES: [(&str, &str); 12] = [
     ("dispute", "Payment Disputes"),
     ("payment_intent", "Payment Intents"),
     ("payment_method", "Payment Methods"),
-    (
-        "payment_method_configurations",
-        "Payment Method Configurations",
-    ),
+    ("payment_method_configurations", "Payment Method Configurations"),
     ("payment_method_domain", "Payment Method Domains"),
     ("token", "Tokens"),
     ("webhook", "Webhook Endpoints"),
@@ -35,9 +32,6 @@ pub(super) fn missing_right(body: &Value, expected: &str) -> Option<String> {
     let message = body["error"]["message"].as_str()?;
     let words = message.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_');
     let named: Vec<&str> = words.filter_map(|word| word.strip_prefix("rak_")).collect();
-    let right = named
-        .iter()
-        .find(|right| **right == expected)
-        .or(named.first());
+    let right = named.iter().find(|right| **right == expected).or(named.first());
     right.map(|right| dashboard_name(right))
 }

@@ -11,13 +11,10 @@ use test_stripe::{Account, Call, WebhookEndpoint};
 
 use super::webhook::EVENTS;
 use crate::stripe::VERSION;
-use crate::stripe::tests::standin::{
-    SECRET_KEY, StandIn, WEBHOOK_SECRET, call_of, read_event, settings,
-};
+use crate::stripe::tests::standin::{SECRET_KEY, StandIn, WEBHOOK_SECRET, call_of, read_event, settings};
 use crate::transport::Transport;
 use crate::{
-    Finding, KeyCheck, Notice, PaymentGateway, ProviderSettings, RegisteredWebhook, Replace,
-    Verdict, WebhookError,
+    Finding, KeyCheck, Notice, PaymentGateway, ProviderSettings, RegisteredWebhook, Replace, Verdict, WebhookError,
 };
 
 const URL: &str = "https://shop.example/webhooks/payments/stripe";
@@ -64,21 +61,12 @@ fn check(account: Account, settings: &ProviderSettings, currencies: &[&str]) -> 
     let gateway = crate::stripe::connect(settings, Box::new(stripe.clone()));
     let gateway = gateway.unwrap_or_else(|error| panic!("{error}"));
     let currencies: Vec<String> = currencies.iter().map(|&it| it.to_owned()).collect();
-    let findings = gateway
-        .check(&currencies, ledger::Timestamp(0))
-        .now_or_never();
-    assert_eq!(
-        contents(&stripe.account()),
-        before,
-        "the check has changed something"
-    );
+    let findings = gateway.check(&currencies, ledger::Timestamp(0)).now_or_never();
+    assert_eq!(contents(&stripe.account()), before, "the check has changed something");
     findings.expect("the stand-in answers at once")
 }
 
-fn gateway(
-    settings: &ProviderSettings,
-    transport: impl Transport + 'static,
-) -> Arc<dyn PaymentGateway> {
+fn gateway(settings: &ProviderSettings, transport: impl Transport + 'static) -> Arc<dyn PaymentGateway> {
     let gateway = crate::stripe::connect(settings, Box::new(transport));
     gateway.unwrap_or_else(|error| panic!("{error}"))
 }
@@ -111,12 +99,8 @@ fn answer(stripe: &StandIn, call: &Call) -> (u16, Value) {
 
 /// Returns the verdict, subject and text of each finding of the account check whose verdict is not `Works`.
 fn faults(findings: &[Finding]) -> Vec<(Verdict, &'static str, &str)> {
-    let faults = findings
-        .iter()
-        .filter(|finding| finding.verdict != Verdict::Works);
-    faults
-        .map(|it| (it.verdict, it.subject, it.text.as_str()))
-        .collect()
+    let faults = findings.iter().filter(|finding| finding.verdict != Verdict::Works);
+    faults.map(|it| (it.verdict, it.subject, it.text.as_str())).collect()
 }
 
 #[test]
@@ -127,16 +111,11 @@ fn an_account_that_is_ready_has_a_line_for_everything_that_a_sale_needs() {
         secret_key: Some(RESTRICTED.to_owned()),
         ..settings()
     };
-    let findings = check(
-        account,
-        &settings,
-        &["CHF", "EUR", "ISK", "JPY", "KWD", "MGA"],
-    );
+    let findings = check(account, &settings, &["CHF", "EUR", "ISK", "JPY", "KWD", "MGA"]);
     assert_eq!(faults(&findings), []);
     let subjects: BTreeSet<_> = findings.iter().map(|finding| finding.subject).collect();
     let expected = [
-        "account", "currency", "key", "key pair", "methods", "rights", "secret", "version",
-        "wallets", "webhook",
+        "account", "currency", "key", "key pair", "methods", "rights", "secret", "version", "wallets", "webhook",
     ];
     assert_eq!(subjects, BTreeSet::from(expected));
 }
@@ -161,14 +140,8 @@ fn a_running_node_finds_a_paused_account_and_a_deleted_webhook() {
         }
     };
     assert_eq!(standing("sk_live_1", true, true), []);
-    assert_eq!(
-        standing("sk_live_1", false, true),
-        [(Verdict::Stops, "account")]
-    );
-    assert_eq!(
-        standing("sk_live_1", true, false),
-        [(Verdict::Stops, "webhook")]
-    );
+    assert_eq!(standing("sk_live_1", false, true), [(Verdict::Stops, "account")]);
+    assert_eq!(standing("sk_live_1", true, false), [(Verdict::Stops, "webhook")]);
     let unread = ["account", "webhook"].map(|subject| (Verdict::NotChecked, subject));
     assert_eq!(standing("rk_live_1", true, true), unread);
 }
@@ -204,9 +177,7 @@ fn each_fault_is_named_with_what_to_do_about_it() {
         ),
         (
             |it, _| {
-                let events = EVENTS
-                    .into_iter()
-                    .filter(|it| *it != "charge.dispute.closed");
+                let events = EVENTS.into_iter().filter(|it| *it != "charge.dispute.closed");
                 it.webhook_endpoints[0].enabled_events = events.map(str::to_owned).collect();
             },
             Verdict::Stops,
@@ -267,12 +238,7 @@ fn each_fault_is_named_with_what_to_do_about_it() {
             "webhook",
             "we_former, whose secret the shop has, is deleted",
         ),
-        (
-            |it, _| it.webhook_endpoints.clear(),
-            Verdict::Stops,
-            "webhook",
-            URL,
-        ),
+        (|it, _| it.webhook_endpoints.clear(), Verdict::Stops, "webhook", URL),
         (
             |it, _| it.webhook_endpoints[0].is_enabled = false,
             Verdict::Stops,
@@ -334,10 +300,7 @@ fn a_missing_right_is_named_as_in_the_dashboard() {
     ];
     for (missing, (verdict, name)) in RIGHTS.into_iter().zip(expected) {
         let mut account = account();
-        let owned: Vec<&str> = RIGHTS
-            .into_iter()
-            .filter(|right| *right != missing)
-            .collect();
+        let owned: Vec<&str> = RIGHTS.into_iter().filter(|right| *right != missing).collect();
         account.add_restricted_key(RESTRICTED, &owned);
         let settings = ProviderSettings {
             secret_key: Some(RESTRICTED.to_owned()),
@@ -345,9 +308,7 @@ fn a_missing_right_is_named_as_in_the_dashboard() {
         };
         let findings = check(account, &settings, &["EUR"]);
         let found = faults(&findings);
-        let is_named = found
-            .iter()
-            .any(|it| it.0 == verdict && it.2.contains(name));
+        let is_named = found.iter().any(|it| it.0 == verdict && it.2.contains(name));
         assert!(is_named, "{missing}: {found:?}");
     }
 }
@@ -424,15 +385,10 @@ fn the_webhook_of_another_shop_is_deleted_only_with_permission_and_that_shop_not
     };
     // As release 0.6.0 has created it.
     let mark = ("usher_webhook".to_owned(), json!("payments"));
-    stripe.account().webhook_endpoints[0]
-        .metadata
-        .extend([mark]);
+    stripe.account().webhook_endpoints[0].metadata.extend([mark]);
     assert!(!stops(&settings()));
     let refused = register(&stripe, &settings(), Replace::Own).err();
-    assert_eq!(
-        refused,
-        Some(WebhookError::Taken("we_dashboard".to_owned()))
-    );
+    assert_eq!(refused, Some(WebhookError::Taken("we_dashboard".to_owned())));
     let own = register(&stripe, &settings(), Replace::Unnamed).expect("it is replaced");
     let first = ProviderSettings {
         webhook_id: Some(own.id.clone()),
@@ -494,10 +450,7 @@ fn an_outage_is_neither_blamed_on_the_account_nor_taken_for_a_passed_check() {
             now(gateway.check(&["EUR".to_owned()], ledger::Timestamp(0)))
         };
         let findings = check_with("");
-        assert!(matches!(
-            faults(&findings)[..],
-            [(Verdict::Stops, "stripe", _)]
-        ));
+        assert!(matches!(faults(&findings)[..], [(Verdict::Stops, "stripe", _)]));
         // The outage begins after the first request.
         for finding in check_with("/v1/payment_intents?limit=1") {
             let expected = match finding.subject {
@@ -537,9 +490,8 @@ fn the_dashboards_methods_are_offered_except_unsupported_ones_and_debits_that_ar
         methods: Some(names(methods)),
         ..settings()
     };
-    let offered = |settings: ProviderSettings| {
-        now(gateway(&settings, StandIn::of(account.clone())).dashboard_methods())
-    };
+    let offered =
+        |settings: ProviderSettings| now(gateway(&settings, StandIn::of(account.clone())).dashboard_methods());
     assert_eq!(offered(settings()), Ok(Some(names(&["card", "ideal"]))));
     let with_debit = names(&["card", "ideal", "sepa_debit"]);
     assert_eq!(offered(with(&["eps", "sepa_debit"])), Ok(Some(with_debit)));

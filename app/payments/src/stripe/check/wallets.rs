@@ -19,10 +19,7 @@ impl Stripe {
         let shop = shop.filter(|url| url.scheme() == "https")?;
         let domain = shop.host_str()?;
         let path = format!("/v1/payment_method_domains?domain_name={domain}");
-        let list = match self
-            .look("wallets", &path, "payment_method_domain_read")
-            .await
-        {
+        let list = match self.look("wallets", &path, "payment_method_domain_read").await {
             Ok(list) => list,
             Err(finding) => return Some(finding),
         };
@@ -42,10 +39,7 @@ impl Stripe {
                 let why = why.unwrap_or("see Stripe's dashboard");
                 (Warning, format!("{name} is not active on {domain}: {why}"))
             }
-            None => (
-                Works,
-                format!("Apple Pay and Google Pay are active on {domain}"),
-            ),
+            None => (Works, format!("Apple Pay and Google Pay are active on {domain}")),
         };
         Some(Finding::new(verdict, "wallets", text))
     }

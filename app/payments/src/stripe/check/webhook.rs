@@ -21,7 +21,8 @@ pub(super) const EVENTS: [&str; 11] = [
     "refund.updated",
 ];
 
-const RECONNECT: &str = "Run `usher payments connect`, or set payments.webhook_id and the signing secret to those in Stripe's dashboard";
+const RECONNECT: &str =
+    "Run `usher payments connect`, or set payments.webhook_id and the signing secret to those in Stripe's dashboard";
 
 /// Whether both texts are the same URL, for example with and without the default port.
 pub(super) fn is_same_url(one: &str, other: &str) -> bool {
@@ -57,27 +58,21 @@ impl Stripe {
         ours.sort_by_key(|(to, _)| !is_same_url(to, &expected));
         let Some((url, endpoint)) = ours.first().copied() else {
             let text = match &self.webhook_id {
-                Some(id) => format!(
-                    "{id}, whose secret the shop has, is deleted or no longer sends to {expected}. {RECONNECT}"
-                ),
+                Some(id) => {
+                    format!("{id}, whose secret the shop has, is deleted or no longer sends to {expected}. {RECONNECT}")
+                }
                 None if is_any_there => {
                     format!("another shop has created the one for {expected}. {RECONNECT}")
                 }
-                None => format!(
-                    "none for {expected}. Add it in Stripe's dashboard, or correct public_url"
-                ),
+                None => format!("none for {expected}. Add it in Stripe's dashboard, or correct public_url"),
             };
             return vec![finding(Stops, text)];
         };
         if endpoint["status"] != "enabled" {
-            return vec![finding(
-                Stops,
-                format!("{url} is switched off in Stripe's dashboard"),
-            )];
+            return vec![finding(Stops, format!("{url} is switched off in Stripe's dashboard"))];
         }
         let enabled = endpoint["enabled_events"].as_array();
-        let has =
-            |event: &str| enabled.is_some_and(|all| all.iter().any(|it| it == "*" || it == event));
+        let has = |event: &str| enabled.is_some_and(|all| all.iter().any(|it| it == "*" || it == event));
         let missing: Vec<&str> = EVENTS.into_iter().filter(|event| !has(event)).collect();
         let mut findings = vec![if missing.is_empty() {
             finding(Works, url.to_owned())

@@ -49,10 +49,7 @@ async fn fees_are_listed_in_the_currency_in_which_they_are_taken() {
         Some(Fee { amount, currency })
     };
     let fees: Vec<_> = payments.into_iter().map(|payment| payment.fee).collect();
-    assert_eq!(
-        fees,
-        [fee(Money(175), "GBP"), fee(Money(145), "ISK"), None, None]
-    );
+    assert_eq!(fees, [fee(Money(175), "GBP"), fee(Money(145), "ISK"), None, None]);
     let request = &seen.lock().unwrap()[0];
     assert!(request.contains("&expand[]=data.latest_charge.balance_transaction"));
     assert!(request.contains("&created[gte]=1600000000"));

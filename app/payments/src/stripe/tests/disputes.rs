@@ -69,7 +69,8 @@ async fn the_present_state_of_a_dispute_replaces_that_of_its_webhook() {
     ];
     let script = rows.map(|(status, amounts, _)| {
         let mut listed = dispute(status, "general");
-        let transaction = |&(amount, rate): &(i64, f64)| json!({ "amount": amount, "exchange_rate": (rate > 0.0).then_some(rate) });
+        let transaction =
+            |&(amount, rate): &(i64, f64)| json!({ "amount": amount, "exchange_rate": (rate > 0.0).then_some(rate) });
         listed["balance_transactions"] = amounts.iter().map(transaction).collect();
         ("GET /v1/disputes?", 200, list(&[listed]))
     });

@@ -88,10 +88,7 @@ async fn each_payment_names_the_methods_that_its_buyer_was_offered() {
             values.cloned().collect()
         };
         let allowed = named("allowed_payment_method_types");
-        let allowed: Vec<_> = allowed
-            .iter()
-            .filter_map(|field| field.split('=').nth(1))
-            .collect();
+        let allowed: Vec<_> = allowed.iter().filter_map(|field| field.split('=').nth(1)).collect();
         assert_eq!(allowed.join(" "), expected);
         // The others cannot be captured later.
         let reserved = named("payment_method_options").join(" ");
@@ -191,10 +188,7 @@ async fn an_old_payment_is_searched_in_the_days_in_which_it_can_have_been_made()
     let mut first = list(&[intent("requires_capture")]);
     first["has_more"] = json!(true);
     let (url, seen) = server(vec![(SEARCH, 200, first), (SEARCH, 200, list(&[found]))]).await;
-    let old = PaymentCall {
-        key,
-        ..call("", true)
-    };
+    let old = PaymentCall { key, ..call("", true) };
     let LookUp::Found(payment) = gateway(&url).look_up(&old).await else {
         panic!("it is in the list");
     };

@@ -47,13 +47,7 @@ async fn read_with(status: u16) -> Result<PaymentReading, String> {
 async fn all_pages_are_read_and_only_failed_refunds_leave_their_money() {
     let reading = read_with(200).await.expect("a reading");
     let refunds = reading.refunds.iter().map(|it| (it.amount.0, it.status));
-    let expected = [
-        (100, Succeeded),
-        (20, Pending),
-        (3, Failed),
-        (4, Failed),
-        (5, Pending),
-    ];
+    let expected = [(100, Succeeded), (20, Pending), (3, Failed), (4, Failed), (5, Pending)];
     assert_eq!(refunds.collect::<Vec<_>>(), expected);
     assert_eq!(reading.left, Money(9_875));
 }

@@ -47,9 +47,7 @@ pub(crate) fn settings() -> ProviderSettings {
 pub(crate) fn call_of(request: &Request<'_>) -> Call {
     let body = String::from_utf8_lossy(request.body);
     let headers = request.headers.iter();
-    let headers: String = headers
-        .map(|(name, value)| format!("{name}: {value}\r\n"))
-        .collect();
+    let headers: String = headers.map(|(name, value)| format!("{name}: {value}\r\n")).collect();
     Call::new(request.method, request.path, &headers, &body)
 }
 

@@ -15,8 +15,8 @@ use super::provider::{CLUSTER, Content, Fault, Kind, Provider, State};
 use crate::adyen::tests::standin::{MERCHANT, StandIn, read, settings};
 use crate::model::Payment;
 use crate::{
-    AdyenRequest, AdyenServer, Notice, PaymentCall, PaymentGateway, ProviderEvent, ProviderState,
-    Resolution, ResultNotice, attempt_of_key, connect_adyen,
+    AdyenRequest, AdyenServer, Notice, PaymentCall, PaymentGateway, ProviderEvent, ProviderState, Resolution,
+    ResultNotice, attempt_of_key, connect_adyen,
 };
 
 /// How long after the hosted payment page has expired a simulated late buyer pays, in milliseconds.
@@ -57,8 +57,7 @@ pub(super) fn gateway(provider: &Arc<Provider>) -> Arc<dyn PaymentGateway> {
 
 /// A shared gateway that verifies and parses the webhooks of the Adyen stand-in. One gateway is enough, because all test accounts use the
 /// same signing key.
-static READER: LazyLock<Arc<dyn PaymentGateway>> =
-    LazyLock::new(|| StandIn::new().gateway(&settings(CLUSTER)));
+static READER: LazyLock<Arc<dyn PaymentGateway>> = LazyLock::new(|| StandIn::new().gateway(&settings(CLUSTER)));
 
 struct Server(Arc<Provider>);
 
@@ -135,9 +134,7 @@ impl Hosted {
                     buyer.plan = Fault::None;
                     Ok(())
                 }
-                Fault::PaysTwice => {
-                    (0..2).try_for_each(|_| account.pay_anyway(page, method).map(drop))
-                }
+                Fault::PaysTwice => (0..2).try_for_each(|_| account.pay_anyway(page, method).map(drop)),
                 _ => account.pay(page, method).map(drop),
             };
             acted.expect("the page allows it");
@@ -169,11 +166,7 @@ pub(super) fn reconcile(provider: &Arc<Provider>) {
     provider.pay_out();
     let list = gateway(provider).list(Timestamp(0), None).now_or_never();
     let list = list.expect("no waiting").expect("a report");
-    for payment in list
-        .payments
-        .into_iter()
-        .filter(|it| it.captured > Money::ZERO)
-    {
+    for payment in list.payments.into_iter().filter(|it| it.captured > Money::ZERO) {
         provider.lock().send_result(ResultNotice {
             order: payment.order,
             key: payment.key,

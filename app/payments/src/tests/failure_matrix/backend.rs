@@ -64,12 +64,7 @@ impl OneLedger {
         if !gateway.terms().can_look_up {
             return;
         }
-        let payment = self
-            .ledger
-            .lock()
-            .expect("no panic")
-            .online_payment(order)
-            .cloned();
+        let payment = self.ledger.lock().expect("no panic").online_payment(order).cloned();
         let (id, payment) = (text::id(order.0), payment.expect("the order was sold"));
         let reading = gateway.read_payment(&id, &payment).now_or_never();
         let reading = reading.expect("no waiting").expect("reads have no faults");
@@ -88,10 +83,7 @@ impl OneLedger {
             carried: Vec::new(),
         };
         let outcome = self.apply(&Command::RecordRefunds(Box::new(report)));
-        assert!(
-            matches!(outcome, Ok(_) | Err(Rejection::PaymentStale)),
-            "{outcome:?}"
-        );
+        assert!(matches!(outcome, Ok(_) | Err(Rejection::PaymentStale)), "{outcome:?}");
     }
 }
 
@@ -124,13 +116,7 @@ impl Shards for OneLedger {
 
     fn read(&self, _: ShardId, look: &mut dyn FnMut(&Ledger, Freshness)) -> Result<(), NoReplica> {
         let ledger = self.ledger.lock().expect("no panic");
-        look(
-            &ledger,
-            Freshness {
-                index: 1,
-                age_ms: 0,
-            },
-        );
+        look(&ledger, Freshness { index: 1, age_ms: 0 });
         Ok(())
     }
 

@@ -11,8 +11,7 @@ use ledger::events::{EventPlan, Sale};
 use ledger::outcome::OrderPhase;
 use ledger::seat_list::SeatList;
 use ledger::{
-    BuyerId, Command, EventId, Ledger, Money, OrderId, SeatNo, SectionNo, ShardId, Stamp,
-    Timestamp, examples, version,
+    BuyerId, Command, EventId, Ledger, Money, OrderId, SeatNo, SectionNo, ShardId, Stamp, Timestamp, examples, version,
 };
 
 use test_stripe::{Answer, Call};
@@ -94,10 +93,7 @@ fn beginning(version: u16, at: Timestamp) -> Ledger {
         pay(),
     ];
     for command in commands {
-        let stamp = Stamp {
-            at,
-            entropy: [7; 32],
-        };
+        let stamp = Stamp { at, entropy: [7; 32] };
         ledger.apply(stamp, &command).expect("a good command");
     }
     ledger
@@ -339,9 +335,7 @@ impl Case {
                 return Err(format!("captured twice: {payment:?}"));
             }
             if !payment.refund_refusals.is_empty() {
-                return Err(format!(
-                    "more was to be returned than was left: {payment:?}"
-                ));
+                return Err(format!("more was to be returned than was left: {payment:?}"));
             }
             if payment.status == crate::ProviderState::Authorized {
                 return Err(format!("still reserved: {payment:?}"));

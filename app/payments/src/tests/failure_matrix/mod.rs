@@ -72,13 +72,9 @@ fn every_failure_ends_with_one_charge_and_seats_or_with_neither() {
         let end = case.end();
         let is_expected = match crash {
             Crash::None if kind == Kind::Reserves => end.as_ref().ok() == row.ends.first(),
-            _ => end
-                .as_ref()
-                .is_ok_and(|end| row.ends_at(kind).contains(end)),
+            _ => end.as_ref().is_ok_and(|end| row.ends_at(kind).contains(end)),
         };
-        let Row {
-            number, failure, ..
-        } = row;
+        let Row { number, failure, .. } = row;
         let about = format!("{number} {failure}: {kind:?}, {crash:?}, {webhooks_first}: {end:?}");
         cases += 1;
         let payments = match row.faults {
@@ -99,10 +95,7 @@ fn every_failure_ends_with_one_charge_and_seats_or_with_neither() {
         case.calls()
     };
     for row in &ROWS {
-        for kind in Kind::ALL
-            .into_iter()
-            .filter(|kind| row.can_happen_at(*kind))
-        {
+        for kind in Kind::ALL.into_iter().filter(|kind| row.can_happen_at(*kind)) {
             for webhooks_first in [false, true] {
                 let calls = play(row, kind, Crash::None, webhooks_first);
                 for crash in crashes(calls) {
@@ -112,12 +105,7 @@ fn every_failure_ends_with_one_charge_and_seats_or_with_neither() {
         }
     }
     eprintln!("{} failures, {cases} cases", ROWS.len());
-    assert!(
-        wrong.is_empty(),
-        "{} wrong:\n{}",
-        wrong.len(),
-        wrong.join("\n")
-    );
+    assert!(wrong.is_empty(), "{} wrong:\n{}", wrong.len(), wrong.join("\n"));
 }
 
 /// Regression: orders opened below cluster version 3 do not record when they were opened. Such orders were mistaken for very old ones, and

@@ -14,8 +14,8 @@ use ledger::{Money, OrderId, Timestamp};
 use super::provider::{CLUSTER, Content, Fault, Kind, Provider, State};
 use super::servers::gateway;
 use crate::{
-    AttemptName, EventKind, GatewayAnswer, LookUp, NoticeRequest, PaymentCall, PaymentGateway,
-    ProviderState, payment_key,
+    AttemptName, EventKind, GatewayAnswer, LookUp, NoticeRequest, PaymentCall, PaymentGateway, ProviderState,
+    payment_key,
 };
 
 const NOW: Timestamp = Timestamp(1_800_000_000_000);
@@ -131,10 +131,7 @@ fn keeps_the_promises_of_the_port(kind: Kind) {
 
     port.carry_out(Cancel, &call(3, Cancel, released, PRICE));
     for (order, id) in [(1, kept), (2, returned)] {
-        assert_eq!(
-            port.carry_out(Capture, &call(order, Capture, id, PRICE)),
-            *id
-        );
+        assert_eq!(port.carry_out(Capture, &call(order, Capture, id, PRICE)), *id);
         assert_eq!(port.books(id), (ProviderState::Captured, PRICE));
     }
     // Two refunds of the same amount differ only in their keys.
@@ -159,10 +156,7 @@ fn keeps_the_promises_of_the_port(kind: Kind) {
         assert_eq!(refunds.collect::<Vec<_>>(), made);
         // A refund of more than is left is neither made in part, nor does it count as made.
         let answer = port.answer(Refund, &call(1, Refund, kept, 4_001), Fault::None);
-        assert!(
-            matches!(answer, GatewayAnswer::Refused { .. }),
-            "{answer:?}"
-        );
+        assert!(matches!(answer, GatewayAnswer::Refused { .. }), "{answer:?}");
     }
     port.carry_out(Refund, &call(2, Refund, returned, 0));
     assert_eq!(port.books(returned), (ProviderState::Refunded, 0));
@@ -181,12 +175,7 @@ fn keeps_the_promises_of_the_port(kind: Kind) {
         (kept, &first.order, &first.key)
     );
     assert_eq!(
-        (
-            listed.amount.0,
-            listed.captured.0,
-            listed.refunded.0,
-            &*listed.currency
-        ),
+        (listed.amount.0, listed.captured.0, listed.refunded.0, &*listed.currency),
         (PRICE, 4_000, 6_000, "EUR")
     );
     assert_eq!(with_money.next(), None);

@@ -19,9 +19,9 @@ use super::adyen::Hosted;
 use super::stripe;
 use crate::model::{Payment, RefundState, payment_id};
 use crate::{
-    AttemptName, Checkout, GatewayAnswer, GatewayTerms, LookUp, Notice, NoticeError, NoticeRequest,
-    PaymentCall, PaymentGateway, PaymentPage, PaymentReading, ProviderEvent, ProviderPayment,
-    ProviderRefund, ProviderState, ResultNotice, attempt_of_key,
+    AttemptName, Checkout, GatewayAnswer, GatewayTerms, LookUp, Notice, NoticeError, NoticeRequest, PaymentCall,
+    PaymentGateway, PaymentPage, PaymentReading, ProviderEvent, ProviderPayment, ProviderRefund, ProviderState,
+    ResultNotice, attempt_of_key,
 };
 
 pub(super) const CLUSTER: &str = "a cluster";
@@ -292,10 +292,7 @@ impl State {
     }
 
     fn authorize(&mut self, kind: Kind, id: &str, call: &PaymentCall, fault: Fault) {
-        assert!(
-            !self.forgotten.contains(id),
-            "a payment would be created twice"
-        );
+        assert!(!self.forgotten.contains(id), "a payment would be created twice");
         if self.payments.contains_key(id) {
             return;
         }
@@ -315,13 +312,7 @@ impl State {
         self.report_decision(kind, id);
     }
 
-    fn carry_out(
-        &mut self,
-        kind: Kind,
-        step: PaymentStep,
-        call: &PaymentCall,
-        fault: Fault,
-    ) -> GatewayAnswer {
+    fn carry_out(&mut self, kind: Kind, step: PaymentStep, call: &PaymentCall, fault: Fault) -> GatewayAnswer {
         let id = payment_id(call);
         if step == PaymentStep::Authorize {
             self.authorize(kind, &id, call, fault);
@@ -332,37 +323,23 @@ impl State {
             };
         };
         let before = payment.status;
-        if (step, before, fault)
-            == (
-                PaymentStep::Capture,
-                ProviderState::Authorized,
-                Fault::Declined,
-            )
-        {
+        if (step, before, fault) == (PaymentStep::Capture, ProviderState::Authorized, Fault::Declined) {
             payment.cancel();
         }
         let known = payment.refunds.len();
         let answer = match payment.carry_out(step, call) {
             // Gateways look a payment up after a refused capture or cancellation, and answer by its state.
-            GatewayAnswer::Refused { .. } if step != PaymentStep::Refund => {
-                payment.describe().answer_to(step)
-            }
+            GatewayAnswer::Refused { .. } if step != PaymentStep::Refund => payment.describe().answer_to(step),
             answer => answer,
         };
-        if let Some(refund) = payment
-            .refunds
-            .get_mut(known)
-            .filter(|_| kind == Kind::ReportsLater)
-        {
+        if let Some(refund) = payment.refunds.get_mut(known).filter(|_| kind == Kind::ReportsLater) {
             refund.status = RefundState::Pending;
         }
         if payment.status != before {
             let (order, described) = (payment.order.clone(), payment.describe());
             self.report(&order, &call.key, described);
             if kind == Kind::ReportsLater {
-                return GatewayAnswer::Accepted {
-                    reference: id.into(),
-                };
+                return GatewayAnswer::Accepted { reference: id.into() };
             }
         }
         answer
@@ -402,21 +379,13 @@ impl PaymentGateway for Provider {
         })
     }
 
-    fn read_payment<'a>(
-        &'a self,
-        _: &'a str,
-        reference: &'a str,
-    ) -> BoxFuture<'a, Result<PaymentReading, String>> {
+    fn read_payment<'a>(&'a self, _: &'a str, reference: &'a str) -> BoxFuture<'a, Result<PaymentReading, String>> {
         let found = self.lock().payments.get(reference).map(Payment::reading);
         Box::pin(ready(found.ok_or_else(|| "no such payment".to_owned())))
     }
 
     fn look_up<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, LookUp> {
-        let found = self
-            .lock()
-            .payments
-            .get(&payment_id(call))
-            .map(Payment::describe);
+        let found = self.lock().payments.get(&payment_id(call)).map(Payment::describe);
         Box::pin(ready(found.map_or(LookUp::Absent, LookUp::Found)))
     }
 
@@ -428,11 +397,7 @@ impl PaymentGateway for Provider {
         Ok(Vec::new())
     }
 
-    fn list<'a>(
-        &'a self,
-        _: Timestamp,
-        _: Option<&'a str>,
-    ) -> BoxFuture<'a, Result<PaymentPage, String>> {
+    fn list<'a>(&'a self, _: Timestamp, _: Option<&'a str>) -> BoxFuture<'a, Result<PaymentPage, String>> {
         Box::pin(ready(Ok(PaymentPage::default())))
     }
 

@@ -47,9 +47,8 @@ const ACTIONS: [Action; 9] = [
 /// To run this test with a million orders, use `PAYMENT_ORDERS=1000000 cargo test --release -p payments random`.
 #[test]
 fn random_failures_leave_one_charge_and_seats_or_neither() {
-    let orders = std::env::var("PAYMENT_ORDERS").map_or(ORDERS, |orders| {
-        orders.parse().expect("PAYMENT_ORDERS is a number")
-    });
+    let orders =
+        std::env::var("PAYMENT_ORDERS").map_or(ORDERS, |orders| orders.parse().expect("PAYMENT_ORDERS is a number"));
     let config = Config {
         cases: orders,
         failure_persistence: None,
@@ -68,14 +67,7 @@ fn random_failures_leave_one_charge_and_seats_or_neither() {
     );
     let ends = [End::Paid, End::PartlyRefunded, End::Refunded, End::Over];
     let counts = ends.map(|end| (end, Cell::new(0)));
-    let run = |(faults, actions, kind, crash, webhooks_first, lost_reports): (
-        Vec<_>,
-        Vec<_>,
-        _,
-        _,
-        _,
-        _,
-    )| {
+    let run = |(faults, actions, kind, crash, webhooks_first, lost_reports): (Vec<_>, Vec<_>, _, _, _, _)| {
         let mut case = Case::new(&faults, kind, crash, webhooks_first);
         case.lose_reports(lost_reports);
         case.play(&actions);
@@ -85,9 +77,7 @@ fn random_failures_leave_one_charge_and_seats_or_neither() {
         }
         Ok(())
     };
-    runner
-        .run(&failures, run)
-        .unwrap_or_else(|error| panic!("{error}"));
+    runner.run(&failures, run).unwrap_or_else(|error| panic!("{error}"));
     let counts = counts.map(|(end, count)| format!("{end:?} {}", count.get()));
     eprintln!("{orders} orders: {}", counts.join(", "));
 }

@@ -21,11 +21,7 @@ use crate::{Notice, PaymentCall, PaymentGateway, ProviderSettings, ProviderState
 const METHOD: &str = "card";
 
 fn settings_of(kind: Kind) -> ProviderSettings {
-    let method = if kind == Kind::StripeAtOnce {
-        "ideal"
-    } else {
-        "card"
-    };
+    let method = if kind == Kind::StripeAtOnce { "ideal" } else { "card" };
     ProviderSettings {
         methods: Some(vec![method.to_owned()]),
         ..settings()
@@ -107,8 +103,7 @@ impl State {
             _ => account.answer(call),
         };
         if account.intents().len() > known {
-            let is_made =
-                |intent: &&Intent| intent.metadata["usher_key"] == call.header("idempotency-key");
+            let is_made = |intent: &&Intent| intent.metadata["usher_key"] == call.header("idempotency-key");
             let made = account.intents().iter().filter(is_made).count();
             assert_eq!(made, 1, "a payment was created twice");
             let id = account.intents()[known].id.clone();
@@ -154,12 +149,7 @@ impl State {
 }
 
 fn payment_of(intent: &Intent) -> (String, Payment) {
-    let metadata = |name: &str| {
-        intent.metadata[name]
-            .as_str()
-            .unwrap_or_default()
-            .to_owned()
-    };
+    let metadata = |name: &str| intent.metadata[name].as_str().unwrap_or_default().to_owned();
     let charge = intent.charge.as_ref();
     let captured = charge.map_or(0, |charge| charge.amount_captured);
     let refunded = charge.map_or(0, |charge| charge.amount_refunded);

@@ -75,9 +75,7 @@ pub(crate) fn of_other_customers(
     let files: Vec<(OrderId, Bytes, Timestamp)> = read_people(&*context.backend, |people, _| {
         let files = people.order_files_of(buyer);
         let files = files.filter(|(_, file)| !file.mail_to.is_empty());
-        files
-            .map(|(id, file)| (id, file.mail_to.clone(), file.until))
-            .collect()
+        files.map(|(id, file)| (id, file.mail_to.clone(), file.until)).collect()
     });
     let mut commands = Vec::new();
     for (id, address, until) in files {
@@ -149,9 +147,7 @@ impl CorrectedAddress {
         let order = context.read(id.home(), |ledger, _| ledger.order(id).cloned())?;
         let is_entered = match order {
             Some(order) => is_by_clerk(context, &order),
-            None => read_people(&*context.backend, |it, _| {
-                it.customer(self.buyer, id).is_some()
-            }),
+            None => read_people(&*context.backend, |it, _| it.customer(self.buyer, id).is_some()),
         };
         Ok(is_entered && self.owner != self.buyer)
     }

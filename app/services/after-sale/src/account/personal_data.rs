@@ -1,8 +1,7 @@
 //! Export and erasure of the caller's data.
 
 use api_types::accounts::{
-    CustomerRecord, EarlierProfile, GivenAddress, GivenAnswers, Membership, PersonData,
-    SessionView, WalletTicket,
+    CustomerRecord, EarlierProfile, GivenAddress, GivenAnswers, Membership, PersonData, SessionView, WalletTicket,
 };
 use api_types::problem::{Code, Problem};
 use base::Context;
@@ -33,26 +32,19 @@ pub async fn data(context: &Context, caller: Caller) -> Result<PersonData, Probl
     let settlements = settlement_mails::lists_of(context, None, caller.person).await?;
     let (sessions, mails_waiting, answers, addresses, houses, wallet_tickets) =
         read_people(&*context.backend, |people, _| {
-            let sessions = people
-                .sessions_of(caller.person)
-                .map(|(_, session)| SessionView {
-                    started_at: text::time(session.started_at),
-                    until: text::time(session.until),
-                    role: session
-                        .role
-                        .map_or(Role::Buyer, Role::of_staff)
-                        .name()
-                        .into(),
-                });
+            let sessions = people.sessions_of(caller.person).map(|(_, session)| SessionView {
+                started_at: text::time(session.started_at),
+                until: text::time(session.until),
+                role: session.role.map_or(Role::Buyer, Role::of_staff).name().into(),
+            });
             let mails = people.mails_to(caller.person);
             let answers = people.answers_of(caller.person);
             let answers: Vec<(OrderId, Bytes)> = answers
                 .map(|(order, answers)| (order, answers.content.clone()))
                 .collect();
             let addresses = people.invoice_addresses_of(caller.person);
-            let addresses: Vec<(OrderId, InvoiceAddress)> = addresses
-                .map(|(order, address)| (order, address.clone()))
-                .collect();
+            let addresses: Vec<(OrderId, InvoiceAddress)> =
+                addresses.map(|(order, address)| (order, address.clone())).collect();
             let houses = people.houses_of(caller.person);
             let houses = houses.map(|(house, role)| Membership {
                 house_id: text::id(house.0),
@@ -168,8 +160,7 @@ fn check_names_unused(context: &Context, person: BuyerId) -> Result<(), Problem>
             && order.admission_count(&record.plan) > 0
             && record.details.is_changeable(context.backend.now())
         {
-            let detail =
-                "erase the account after the event, or when its tickets are resold or refunded";
+            let detail = "erase the account after the event, or when its tickets are resold or refunded";
             return Err(Problem::new(Code::NAME_IN_USE, detail).with("order_id", text::id(id.0)));
         }
     }
@@ -186,9 +177,7 @@ pub async fn erase(context: &Context, caller: Caller) -> Result<(), Problem> {
     corrected_addresses::erase_of(context, person).await?;
     settlement_mails::stop(context, None, person).await?;
     let kept = corrected_addresses::of_other_customers(context, person)?;
-    context
-        .propose_people(PeopleCommand::Erase { person })
-        .await?;
+    context.propose_people(PeopleCommand::Erase { person }).await?;
     for (event, _, command) in kept {
         context.store_for(event, None, command).await?;
     }

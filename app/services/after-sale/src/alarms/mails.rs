@@ -59,11 +59,7 @@ impl Seen {
 
 impl AlarmMailer {
     /// Sends one email about all problems that are due. A failure is repeated by a later call.
-    pub fn send_due<'a>(
-        &'a mut self,
-        context: &'a Context,
-        transport: &'a dyn MailTransport,
-    ) -> BoxFuture<'a, ()> {
+    pub fn send_due<'a>(&'a mut self, context: &'a Context, transport: &'a dyn MailTransport) -> BoxFuture<'a, ()> {
         Box::pin(async move {
             if context.backend.version() < version::ALARMS {
                 return;
@@ -109,34 +105,23 @@ impl AlarmMailer {
         // An email about this node's own failure to send would arrive only after the remedy.
         let own = context.alarms.found();
         let is_unsendable = |kind| {
-            matches!(kind, AlarmKind::MailRefused | AlarmKind::MailUnreachable)
-                && own.iter().any(|it| it.kind == kind)
+            matches!(kind, AlarmKind::MailRefused | AlarmKind::MailUnreachable) && own.iter().any(|it| it.kind == kind)
         };
         listed.retain(|&ListedAlarm { episode, .. }| {
             let kind = episode.kind;
             let mailed_at = self.mailed_at.get(&kind).copied().or(episode.mailed_at);
             self.seen[&kind].has_lasted(&episode, now)
                 && !is_unsendable(kind)
-                && Episode {
-                    mailed_at,
-                    ..episode
-                }
-                .is_mail_due(now)
+                && Episode { mailed_at, ..episode }.is_mail_due(now)
         });
         listed
     }
 
     /// Returns whether all admins who can get the email have it, and there is at least one.
-    async fn send(
-        &mut self,
-        context: &Context,
-        transport: &dyn MailTransport,
-        due: &[ListedAlarm],
-    ) -> bool {
+    async fn send(&mut self, context: &Context, transport: &dyn MailTransport, due: &[ListedAlarm]) -> bool {
         let (admins, mut has_failed) = (admin_mail::shop_admins(context).await, false);
         for person in admins {
-            let is_news =
-                |it: &&ListedAlarm| !self.seen[&it.episode.kind].reached.contains(&person);
+            let is_news = |it: &&ListedAlarm| !self.seen[&it.episode.kind].reached.contains(&person);
             let news: Vec<_> = due.iter().filter(is_news).cloned().collect();
             if news.is_empty() {
                 continue;

@@ -13,11 +13,7 @@ use sale::receipts::number::Series;
 use super::view::{seat_name, section_name};
 
 /// Sections, seats and ticket types have their present names.
-pub fn booking_view(
-    context: &Context,
-    record: Option<&EventRecord>,
-    booking: &Booking,
-) -> BookingView {
+pub fn booking_view(context: &Context, record: Option<&EventRecord>, booking: &Booking) -> BookingView {
     let (event, home) = (booking.order.event, booking.order.order.home());
     let restores = context.backend.restores();
     let series = Series::new(&restores, event, home);
@@ -65,10 +61,7 @@ fn item_view(record: Option<&EventRecord>, position: u32, item: &BookedItem) -> 
 fn payment_view(payment: &BookedPayment) -> PaymentView {
     let till = Till::parse(&payment.reference);
     let account = Account::of_reference(&payment.reference);
-    let id = payment
-        .reference
-        .payment_id()
-        .filter(|_| account == Account::Provider);
+    let id = payment.reference.payment_id().filter(|_| account == Account::Provider);
     PaymentView {
         number: payment.number,
         amount: payment.amount.0,
@@ -87,16 +80,13 @@ fn payment_account(payment: &BookedPayment) -> Option<String> {
 /// Clients depend on these names, so they never change.
 fn state_name(state: AttemptState) -> &'static str {
     match state {
-        AttemptState::Authorizing
-        | AttemptState::AwaitingBuyer
-        | AttemptState::Resuming
-        | AttemptState::Capturing => "pending",
+        AttemptState::Authorizing | AttemptState::AwaitingBuyer | AttemptState::Resuming | AttemptState::Capturing => {
+            "pending"
+        }
         AttemptState::Declined => "declined",
         AttemptState::Cancelling | AttemptState::Cancelled | AttemptState::Settled => "cancelled",
         AttemptState::Captured => "captured",
-        AttemptState::Refunding | AttemptState::RefundAccepted | AttemptState::RefundSuspended => {
-            "refund_pending"
-        }
+        AttemptState::Refunding | AttemptState::RefundAccepted | AttemptState::RefundSuspended => "refund_pending",
         AttemptState::RefundFailed => "refund_failed",
         AttemptState::Refunded => "refunded",
         AttemptState::ReturnedOtherwise => "refunded_otherwise",

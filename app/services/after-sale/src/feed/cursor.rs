@@ -93,8 +93,7 @@ impl Cursor {
     /// Number of the facts between this cursor and a later one.
     pub fn distance_to(&self, later: &Self) -> u64 {
         let ends = (0..=u16::MAX).map(ShardId).zip(&later.next);
-        ends.map(|(group, end)| end.saturating_sub(self.next_of(group)))
-            .sum()
+        ends.map(|(group, end)| end.saturating_sub(self.next_of(group))).sum()
     }
 
     pub fn parse(text: &str) -> Option<Self> {

@@ -27,9 +27,8 @@ impl Followers {
         let mut counts = self.lock();
         let count = counts.entry(caller.person).or_default();
         if *count >= FOLLOWERS_MAX {
-            let detail = format!(
-                "at most {FOLLOWERS_MAX} streams and long polls at a time; one can follow the whole house"
-            );
+            let detail =
+                format!("at most {FOLLOWERS_MAX} streams and long polls at a time; one can follow the whole house");
             return Err(Problem::new(Code::RATE_LIMITED, detail).retry_after_s(5));
         }
         *count += 1;

@@ -82,9 +82,7 @@ pub async fn read(
         for source in &mut sources {
             if source.lines.is_empty() && !source.is_unavailable {
                 source.refill(context, from, &cursor).await?;
-                source
-                    .wait_for_catalogue(context, &mut has_caught_up)
-                    .await?;
+                source.wait_for_catalogue(context, &mut has_caught_up).await?;
             }
         }
         let fronts = sources.iter_mut();
@@ -143,9 +141,7 @@ async fn check(context: &Context, cursor: &Cursor) -> Result<Cursor, ReadError> 
     // The cursor may come from a node that was further.
     for (group, end) in (0..=u16::MAX).map(ShardId).zip(&newest.next) {
         if cursor.next_of(group) > *end {
-            let caught_up = context
-                .backend
-                .catch_up(group, context.config.limits.deadline);
+            let caught_up = context.backend.catch_up(group, context.config.limits.deadline);
             caught_up.await.map_err(|_| ReadError::Unavailable)?;
             if cursor.next_of(group) > context.backend.feed_range(group).end {
                 return Err(ReadError::Ahead);
@@ -157,23 +153,14 @@ async fn check(context: &Context, cursor: &Cursor) -> Result<Cursor, ReadError> 
 
 impl Source {
     /// `from` is where the call began, and `cursor` where it is now.
-    async fn refill(
-        &mut self,
-        context: &Context,
-        from: &Cursor,
-        cursor: &Cursor,
-    ) -> Result<(), ReadError> {
+    async fn refill(&mut self, context: &Context, from: &Cursor, cursor: &Cursor) -> Result<(), ReadError> {
         let next = cursor.next_of(self.group);
         let count = usize::try_from(self.end - next).unwrap_or(usize::MAX);
-        let lines = context
-            .backend
-            .read_feed(self.group, next, count.min(CHUNK_FACTS));
+        let lines = context.backend.read_feed(self.group, next, count.min(CHUNK_FACTS));
         match tokio::time::timeout(context.config.limits.deadline, lines).await {
             Ok(Ok(lines)) => self.lines = lines.into(),
             // Otherwise the caller first gets the facts before the gap.
-            Ok(Err(FeedError::Gone { first }))
-                if cursor.next_of(self.group) == from.next_of(self.group) =>
-            {
+            Ok(Err(FeedError::Gone { first })) if cursor.next_of(self.group) == from.next_of(self.group) => {
                 let mut resume = Cursor::at(context, |group| from.next_of(group));
                 resume.pass(self.group, first.saturating_sub(1));
                 return Err(skip_other_gaps(context, resume).await);
@@ -208,9 +195,7 @@ impl Source {
             return Ok(());
         };
         if has_caught_up.is_none() {
-            let caught_up = context
-                .backend
-                .catch_up(SYSTEM, context.config.limits.deadline);
+            let caught_up = context.backend.catch_up(SYSTEM, context.config.limits.deadline);
             *has_caught_up = Some(caught_up.await.is_ok());
         }
         if *has_caught_up == Some(false) {

@@ -51,11 +51,7 @@ impl<'a> Renderer<'a> {
     ///
     /// # Errors
     /// The file of an archived event cannot be read now.
-    pub async fn fact_view(
-        &mut self,
-        group: ShardId,
-        line: &FeedLine,
-    ) -> Result<Option<FactView>, Problem> {
+    pub async fn fact_view(&mut self, group: ShardId, line: &FeedLine) -> Result<Option<FactView>, Problem> {
         if fact_type(line).is_none() {
             return Ok(None);
         }
@@ -63,11 +59,7 @@ impl<'a> Renderer<'a> {
     }
 
     /// Like [`Self::fact_view`], but it shows every change of a shard.
-    pub(crate) async fn keyed_view(
-        &mut self,
-        group: ShardId,
-        line: &FeedLine,
-    ) -> Result<Option<FactView>, Problem> {
+    pub(crate) async fn keyed_view(&mut self, group: ShardId, line: &FeedLine) -> Result<Option<FactView>, Problem> {
         let mut view = self.line_view(group, line).await?;
         let imported = imported_ticket(self.context, group, line).await?;
         if let Some((view, ticket)) = view.as_mut().zip(imported) {
@@ -78,11 +70,7 @@ impl<'a> Renderer<'a> {
     }
 
     /// Like [`Self::keyed_view`], but it shows imported tickets with their own ids, from which short codes can be guessed.
-    pub(crate) async fn line_view(
-        &mut self,
-        group: ShardId,
-        line: &FeedLine,
-    ) -> Result<Option<FactView>, Problem> {
+    pub(crate) async fn line_view(&mut self, group: ShardId, line: &FeedLine) -> Result<Option<FactView>, Problem> {
         let context = self.context;
         let view = match &line.fact {
             Fact::Change(change) => {
@@ -106,30 +94,19 @@ impl<'a> Renderer<'a> {
 }
 
 /// A scanned ticket counts as imported unless it is known as sold, so that the id of an imported one is never revealed.
-async fn imported_ticket(
-    context: &Context,
-    group: ShardId,
-    line: &FeedLine,
-) -> Result<Option<TicketId>, Problem> {
+async fn imported_ticket(context: &Context, group: ShardId, line: &FeedLine) -> Result<Option<TicketId>, Problem> {
     let (event, ticket) = match &line.fact {
         Fact::Change(Change::TicketImported { ticket, .. }) => return Ok(Some(*ticket)),
-        Fact::Change(
-            Change::TicketScanned { event, ticket, .. }
-            | Change::ScanPrecluded { event, ticket, .. },
-        ) => (*event, *ticket),
+        Fact::Change(Change::TicketScanned { event, ticket, .. } | Change::ScanPrecluded { event, ticket, .. }) => {
+            (*event, *ticket)
+        }
         _ => return Ok(None),
     };
-    let look = move |ledger: &Ledger| {
-        (
-            ledger.tickets().get(ticket).is_some(),
-            ledger.event(event).is_some(),
-        )
-    };
+    let look = move |ledger: &Ledger| (ledger.tickets().get(ticket).is_some(), ledger.event(event).is_some());
     let is_sold = match context.read(group, |ledger, _| look(ledger))? {
         (is_sold, true) => is_sold,
         (_, false) => {
-            let read =
-                |open: OpenEvent| ready(open.context.read(group, |ledger, _| look(ledger).0));
+            let read = |open: OpenEvent| ready(open.context.read(group, |ledger, _| look(ledger).0));
             Box::pin(context.read_event(event, read)).await? == Some(true)
         }
     };
@@ -226,12 +203,7 @@ fn event_view(fact: &EventFact) -> FactView {
     }
 }
 
-fn change_view(
-    context: &Context,
-    record: Option<&EventRecord>,
-    shard: ShardId,
-    change: &Change,
-) -> FactView {
+fn change_view(context: &Context, record: Option<&EventRecord>, shard: ShardId, change: &Change) -> FactView {
     let tickets = tickets_of(shard, change).into_iter();
     let mut view = FactView {
         kind: change_type(change).to_owned(),
@@ -273,16 +245,9 @@ fn tickets_of(shard: ShardId, change: &Change) -> Vec<TicketId> {
 }
 
 /// Sets the fields that depend on the type.
-fn set_details(
-    view: &mut FactView,
-    context: &Context,
-    record: Option<&EventRecord>,
-    change: &Change,
-) {
+fn set_details(view: &mut FactView, context: &Context, record: Option<&EventRecord>, change: &Change) {
     if let Change::EventInstalled { event, .. } = change
-        && context
-            .any_event_or_phase(*event)
-            .is_some_and(|it| it.is_phase())
+        && context.any_event_or_phase(*event).is_some_and(|it| it.is_phase())
     {
         "phase_installed".clone_into(&mut view.kind);
     }
@@ -292,12 +257,12 @@ fn set_details(
         | Change::QueueJoined { joined: value, .. }
         | Change::QueueDrawn { people: value, .. }
         | Change::QueueAdmitted { cursor: value, .. } => view.value = Some(*value),
-        Change::OrderHeld { until, .. }
-        | Change::OrderExtended { until, .. }
-        | Change::BuyerMustAct { until, .. } => view.until = Some(text::time(*until)),
-        Change::PaymentStarted {
-            attempt, amount, ..
-        } => (view.attempt, view.amount) = (Some(*attempt), Some(amount.0)),
+        Change::OrderHeld { until, .. } | Change::OrderExtended { until, .. } | Change::BuyerMustAct { until, .. } => {
+            view.until = Some(text::time(*until))
+        }
+        Change::PaymentStarted { attempt, amount, .. } => {
+            (view.attempt, view.amount) = (Some(*attempt), Some(amount.0))
+        }
         Change::PaymentDeclined { attempt, .. } | Change::PaymentInDoubt { attempt, .. } => {
             view.attempt = Some(*attempt);
         }
@@ -314,15 +279,11 @@ fn set_details(
             view.scanned_at = Some(text::time(scan.at()));
         }
         Change::TicketRenewed { revision, .. } => view.value = Some(u64::from(*revision)),
-        Change::TicketPassedOn {
-            revision, holder, ..
-        } => {
+        Change::TicketPassedOn { revision, holder, .. } => {
             view.value = Some(u64::from(*revision));
             view.recipient = holder.map(pseudonym);
         }
-        Change::TicketOffered {
-            offer: Some(offer), ..
-        } => {
+        Change::TicketOffered { offer: Some(offer), .. } => {
             view.recipient = Some(pseudonym(offer.to));
             view.until = Some(text::time(offer.until));
         }
@@ -338,9 +299,7 @@ fn set_seats(view: &mut FactView, moved: &SeatChange, record: Option<&EventRecor
     view.section = Some(section_name(record, section));
     if let LegSeats::Numbered(seats) = &moved.seats {
         let seats = seats.as_slice().iter();
-        view.seats = seats
-            .map(|seat| seat_name(record, section, *seat))
-            .collect();
+        view.seats = seats.map(|seat| seat_name(record, section, *seat)).collect();
     }
 }
 

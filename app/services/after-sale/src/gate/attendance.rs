@@ -22,11 +22,7 @@ use super::terms::{Terms, is_extra};
 const CLASHES_MAX: usize = 1_000;
 
 /// Attendance of an event, by door and time.
-pub async fn show(
-    context: &Context,
-    caller: Caller,
-    event_id: &str,
-) -> Result<Attendance, Problem> {
+pub async fn show(context: &Context, caller: Caller, event_id: &str) -> Result<Attendance, Problem> {
     let record = context.event_to_change(parse_event_id(event_id)?).await?;
     context.require(&caller, Task::Doors, &record)?;
     let passed = Passed::read(context, &record)?;
@@ -36,9 +32,7 @@ pub async fn show(
     let terms = Terms::of(&record);
     let valid = tickets.iter().filter(|known| !known.is_void);
     let valid = valid.map(|known| (known, terms.area(known.section(&record))));
-    let valid: Vec<_> = valid
-        .filter(|(_, area)| !area.is_some_and(is_extra))
-        .collect();
+    let valid: Vec<_> = valid.filter(|(_, area)| !area.is_some_and(is_extra)).collect();
     let (mut days, mut today) = (Vec::new(), None);
     for (day, period) in terms.periods() {
         let (tickets, missing) = count(&valid, Some((day, period)));
@@ -57,9 +51,7 @@ pub async fn show(
     let (expected, missing) = today.unwrap_or_else(|| count(&valid, None));
     let places = Places::of(context, &record)?;
     let mut opener = Opener::new(context, &places);
-    let clashed = tickets
-        .iter()
-        .filter(|known| known.scans.iter().any(is_clash));
+    let clashed = tickets.iter().filter(|known| known.scans.iter().any(is_clash));
     let (mut clashes, hides) = (Vec::new(), hides_codes(context, &caller, &record));
     for known in clashed.take(CLASHES_MAX) {
         let opened = opener.open(known)?;
@@ -109,21 +101,12 @@ fn is_clash(scan: &RecordedScan) -> bool {
     scan.movement == Movement::Clash && !scan.is_undone
 }
 
-fn clash(
-    known: &KnownTicket,
-    id: TicketId,
-    holder: Holder,
-    doors: &DoorNames,
-    terms: &Terms,
-) -> Clash {
+fn clash(known: &KnownTicket, id: TicketId, holder: Holder, doors: &DoorNames, terms: &Terms) -> Clash {
     let scans = in_time_order(terms, &known.scans);
     let entries = scans.iter().filter(|scan| came_in(scan));
     let entry = |scan: &RecordedScan| Entry {
         at: text::time(scan.at()),
-        door: doors
-            .get(known.id.shard(), scan.door)
-            .unwrap_or_default()
-            .to_owned(),
+        door: doors.get(known.id.shard(), scan.door).unwrap_or_default().to_owned(),
         is_clash: is_clash(scan),
     };
     Clash {

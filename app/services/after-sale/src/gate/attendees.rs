@@ -47,16 +47,10 @@ pub async fn list(
             let attendees = visitors(&expected, day.as_ref());
             let attendees = attendees.map(|it| attendee(&reader, it, hides)).collect();
             let json = serde_json::to_vec(&Attendees { attendees });
-            json.map(AttendeeList::Json)
-                .map_err(|error| error.to_string())
+            json.map(AttendeeList::Json).map_err(|error| error.to_string())
         }
         Some(format) => {
-            let file = table(
-                visitors(&expected, day.as_ref()),
-                &record.details.time_zone,
-                hides,
-            )
-            .write(format);
+            let file = table(visitors(&expected, day.as_ref()), &record.details.time_zone, hides).write(format);
             file.map(|file| AttendeeList::Spreadsheet(format, file))
                 .map_err(|error| error.to_string())
         }
@@ -76,18 +70,11 @@ fn find_day(record: &EventRecord, name: String) -> Result<(String, Period), Prob
 type Visitor<'a> = (&'a Expected, Option<Use>);
 
 /// The admissions of one day or of all.
-fn visitors<'a>(
-    expected: &'a [Expected],
-    day: Option<&'a (String, Period)>,
-) -> impl Iterator<Item = Visitor<'a>> {
-    let is_listed = move |it: &&Expected| {
-        !it.is_extra && day.is_none_or(|(name, _)| it.days.is_empty() || it.days.contains(name))
-    };
+fn visitors<'a>(expected: &'a [Expected], day: Option<&'a (String, Period)>) -> impl Iterator<Item = Visitor<'a>> {
+    let is_listed =
+        move |it: &&Expected| !it.is_extra && day.is_none_or(|(name, _)| it.days.is_empty() || it.days.contains(name));
     let period = day.map(|(_, period)| *period);
-    expected
-        .iter()
-        .filter(is_listed)
-        .map(move |it| (it, it.came(period)))
+    expected.iter().filter(is_listed).map(move |it| (it, it.came(period)))
 }
 
 /// See [`hides_codes`] for `hides`.
@@ -143,9 +130,7 @@ fn table<'a>(visitors: impl Iterator<Item = Visitor<'a>>, time_zone: &str, hides
                 .map(|it| LocalTime::new(it.at, time_zone).clock(Language::EN)),
             came.map(|it| it.door),
         ];
-        texts
-            .map(|text| Cell::from(text.unwrap_or_default()))
-            .into()
+        texts.map(|text| Cell::from(text.unwrap_or_default())).into()
     };
     Table {
         columns: vec![

@@ -30,11 +30,7 @@ use crate::history::feed::ShardPage;
 const LINES_MAX: usize = 1_000;
 
 /// Changes of the event's tickets.
-pub async fn list(
-    context: &Context,
-    caller: Caller,
-    asked: ChangesQuery,
-) -> Result<ChangesAnswer, Problem> {
+pub async fn list(context: &Context, caller: Caller, asked: ChangesQuery) -> Result<ChangesAnswer, Problem> {
     let door = DoorQuery {
         event_id: asked.event_id,
         door: asked.door,
@@ -42,10 +38,7 @@ pub async fn list(
     let event = Door::of(context, &caller, &door)?.event;
     let ending = cursor_ending(context, &event)?;
     let mut cursor = parse_cursor(&asked.after, &ending)?;
-    let (known, has_days) = (
-        super::door::shards(&event),
-        !Terms::of(&event).days.is_empty(),
-    );
+    let (known, has_days) = (super::door::shards(&event), !Terms::of(&event).days.is_empty());
     let (mut changes, mut more) = (Vec::new(), false);
     for (shard, next) in &mut cursor {
         let (of, from) = (*shard, *next);
@@ -128,24 +121,16 @@ fn add(
             let imported = imported_details(context, id, *ticket)?;
             let short = imported.map(|it| ShortCode::read(&it.code)).or_else(own);
             let door = door_name(context, id, shard, scan.door)?;
-            changes
-                .extend(short.and_then(|short| change_by(short.hash(), scan, has_days, || door)));
+            changes.extend(short.and_then(|short| change_by(short.hash(), scan, has_days, || door)));
         }
-        Change::TicketRenewed {
-            ticket, revision, ..
-        }
-        | Change::TicketPassedOn {
-            ticket, revision, ..
-        } => {
+        Change::TicketRenewed { ticket, revision, .. } | Change::TicketPassedOn { ticket, revision, .. } => {
             let forms = forms(*ticket)?;
             for earlier in shard_generation::predecessors(*revision) {
                 add_refused(forms, earlier, "renewed", changes);
             }
             add_sold(forms, *revision, area(*ticket)?, kind(*ticket)?, changes);
         }
-        Change::TicketImported {
-            ticket, is_void, ..
-        } => {
+        Change::TicketImported { ticket, is_void, .. } => {
             changes.extend(imported_details(context, id, *ticket)?.map(|details| {
                 let hash = URL_SAFE_NO_PAD.encode(ShortCode::read(&details.code).hash());
                 if *is_void {
@@ -161,11 +146,7 @@ fn add(
 }
 
 /// The section of a ticket and its kind, if it is an area.
-fn area_of(
-    context: &Context,
-    event: &EventRecord,
-    ticket: TicketId,
-) -> Result<Option<(SectionNo, AreaKind)>, Problem> {
+fn area_of(context: &Context, event: &EventRecord, ticket: TicketId) -> Result<Option<(SectionNo, AreaKind)>, Problem> {
     if !event.plan.has_areas() {
         return Ok(None);
     }
@@ -176,11 +157,7 @@ fn area_of(
 }
 
 /// The ticket type as the list and the result of a scan have it.
-fn type_of(
-    context: &Context,
-    event: &EventRecord,
-    ticket: TicketId,
-) -> Result<Option<String>, Problem> {
+fn type_of(context: &Context, event: &EventRecord, ticket: TicketId) -> Result<Option<String>, Problem> {
     let Some(known) = KnownTicket::find(context, event, ticket)? else {
         return Ok(None);
     };
@@ -204,9 +181,7 @@ fn add_sold(
         return add_refused(forms, revision, "void", changes);
     }
     let hash = URL_SAFE_NO_PAD.encode(forms.short(revision).hash());
-    let link = forms
-        .signed_only(revision)
-        .map(|it| URL_SAFE_NO_PAD.encode(it.link()));
+    let link = forms.signed_only(revision).map(|it| URL_SAFE_NO_PAD.encode(it.link()));
     if !matches!(area, Some((_, AreaKind::Donation))) {
         let section = area.map(|(section, _)| section.0);
         changes.push(sold(&hash, link, section, ticket_type));
@@ -214,12 +189,7 @@ fn add_sold(
 }
 
 /// The change `sold`, which ends with its last value that is not null.
-fn sold(
-    hash: &str,
-    link: Option<String>,
-    section: Option<u16>,
-    ticket_type: Option<String>,
-) -> Value {
+fn sold(hash: &str, link: Option<String>, section: Option<u16>, ticket_type: Option<String>) -> Value {
     // Scanners read the third and fourth value as door and time.
     match (link, section, ticket_type) {
         (link, section, Some(name)) => json!([hash, "sold", null, null, link, section, name]),
@@ -235,11 +205,7 @@ fn add_refused(forms: CodeForms, revision: u16, why: &str, changes: &mut Vec<Val
 }
 
 /// `None` unless another system has sold the ticket.
-fn imported_details(
-    context: &Context,
-    event: EventId,
-    ticket: TicketId,
-) -> Result<Option<Details>, Problem> {
+fn imported_details(context: &Context, event: EventId, ticket: TicketId) -> Result<Option<Details>, Problem> {
     let details = context.read(ticket.shard(), |ledger, _| {
         let record = ledger.imported().get(event, ticket)?;
         Some(record.ticket.details.clone())
@@ -247,12 +213,7 @@ fn imported_details(
     Ok(details.and_then(|sealed| open_details(context, &sealed)))
 }
 
-fn door_name(
-    context: &Context,
-    event: EventId,
-    shard: ShardId,
-    door: DoorNo,
-) -> Result<Option<String>, Problem> {
+fn door_name(context: &Context, event: EventId, shard: ShardId, door: DoorNo) -> Result<Option<String>, Problem> {
     context.read(shard, |ledger, _| {
         let door = ledger.doors().of(event)?.door(door)?;
         Some(door.name.as_str().to_owned())

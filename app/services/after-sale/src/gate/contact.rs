@@ -22,11 +22,7 @@ pub(super) fn record(context: &Context, id: KeyId, key: &KeyRecord) {
         return;
     }
     let Ok(()) = context.proposed_contacts.get(id, now, || {
-        if context
-            .tasks
-            .spawn(propose(context.live(), id, now))
-            .is_err()
-        {
+        if context.tasks.spawn(propose(context.live(), id, now)).is_err() {
             tracing::debug!(key = %id, "too many tasks to record a scanner's contact");
         }
         Ok::<(), Infallible>(())

@@ -5,9 +5,7 @@ use api_types::problem::{Code, Problem};
 use base::identity::key::ApiKey;
 use base::{Context, rejections};
 use catalogue::backend::SYSTEM;
-use catalogue::{
-    Actor, AuditEntry, CatalogueCommand, CatalogueRejection, KeyRecord, KeyRole, text,
-};
+use catalogue::{Actor, AuditEntry, CatalogueCommand, CatalogueRejection, KeyRecord, KeyRole, text};
 use sha2::{Digest, Sha256};
 
 use super::scanners::has_lost_its_member;
@@ -64,13 +62,11 @@ pub async fn create(context: &Context, request: DeviceRequest) -> Result<DeviceA
     // The member may have been removed through another node.
     context.backend.catch_up(SYSTEM, deadline).await?;
     if has_lost_its_member(context, &record) || setup.is_outdated(context, &event) {
-        let detail =
-            "the member who made this code has left or has another role; ask for a new one";
+        let detail = "the member who made this code has left or has another role; ask for a new one";
         return Err(Problem::new(Code::SETUP_CODE_REVOKED, detail));
     }
     if setup.key.is_some_and(|id| context.has_key_ended(id)) {
-        let detail =
-            "the API key that made this code was revoked or has expired; ask for a new code";
+        let detail = "the API key that made this code was revoked or has expired; ask for a new code";
         return Err(Problem::new(Code::SETUP_CODE_REVOKED, detail));
     }
     let command = CatalogueCommand::CreateKey {

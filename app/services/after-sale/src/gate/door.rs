@@ -93,27 +93,18 @@ pub(super) struct Passed {
 
 impl Passed {
     pub fn read(context: &Context, event: &EventRecord) -> Result<Self, Problem> {
-        Self::during(
-            context,
-            event,
-            Terms::of(event).period_at(context.backend.now()),
-        )
+        Self::during(context, event, Terms::of(event).period_at(context.backend.now()))
     }
 
     /// With the people of the day that has this period.
-    pub fn during(
-        context: &Context,
-        event: &EventRecord,
-        period: Option<Period>,
-    ) -> Result<Self, Problem> {
+    pub fn during(context: &Context, event: &EventRecord, period: Option<Period>) -> Result<Self, Problem> {
         let mut passed = Self::default();
         for shard in shards(event) {
             context.read(shard, |ledger: &Ledger, _| {
                 let Some(doors) = ledger.doors().of(event.plan.event) else {
                     return;
                 };
-                passed.people_in +=
-                    period.map_or_else(|| doors.people_in(), |it| doors.people_in_during(it));
+                passed.people_in += period.map_or_else(|| doors.people_in(), |it| doors.people_in_during(it));
                 for door in &doors.doors {
                     let sum = passed.doors.entry(door.name.as_str().to_owned());
                     let sum = sum.or_default();

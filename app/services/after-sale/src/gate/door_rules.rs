@@ -19,9 +19,7 @@ pub fn read_door_rules(rules: &DoorRules) -> Result<catalogue::DoorRules, (&'sta
         return Err(("name", detail));
     }
     let mut names = rules.sections.iter();
-    if rules.sections.len() > SECTIONS_PER_DOOR_MAX
-        || !names.all(|name| is_text(name, SECTION_BYTES_MAX))
-    {
+    if rules.sections.len() > SECTIONS_PER_DOOR_MAX || !names.all(|name| is_text(name, SECTION_BYTES_MAX)) {
         return Err(("sections", "names of sections or blocks".to_owned()));
     }
     let time = |field, given: &Option<String>| {
@@ -48,18 +46,14 @@ pub(crate) fn is_door_name(name: &str) -> bool {
 
 /// Whether the sections exist is seen at the door: a plan with other names must not keep an event from being changed.
 /// A rule that is among `before` keeps its effect.
-pub fn read(
-    doors: &[DoorRules],
-    before: &[catalogue::DoorRules],
-) -> Result<Vec<catalogue::DoorRules>, Problem> {
+pub fn read(doors: &[DoorRules], before: &[catalogue::DoorRules]) -> Result<Vec<catalogue::DoorRules>, Problem> {
     if doors.len() > DOORS_PER_EVENT_MAX {
         let detail = format!("at most {DOORS_PER_EVENT_MAX} doors");
         return Err(Problem::field("about.doors", detail));
     }
     let mut valid: Vec<catalogue::DoorRules> = Vec::with_capacity(doors.len());
     for (at, door) in doors.iter().enumerate() {
-        let problem =
-            |(field, detail)| Problem::field(format!("about.doors[{at}].{field}"), detail);
+        let problem = |(field, detail)| Problem::field(format!("about.doors[{at}].{field}"), detail);
         let wanted = door.exclusive;
         let mut door = read_door_rules(door).map_err(problem)?;
         // `door` is not exclusive yet, so it equals only a rule that is not.
@@ -75,10 +69,7 @@ pub fn read(
 }
 
 /// A door must not close before it opens. `opens_at` is when the event's doors open.
-pub fn check_times(
-    doors: &[catalogue::DoorRules],
-    opens_at: Option<Timestamp>,
-) -> Result<(), Problem> {
+pub fn check_times(doors: &[catalogue::DoorRules], opens_at: Option<Timestamp>) -> Result<(), Problem> {
     let is_never_open = |door: &catalogue::DoorRules| {
         let opens_at = door.from.or(opens_at);
         door.until.is_some_and(|until| Some(until) <= opens_at)

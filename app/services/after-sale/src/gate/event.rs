@@ -19,11 +19,7 @@ use super::terms::Terms;
 const OTHER_DATES_MAX: usize = 60;
 
 /// The event of a door.
-pub async fn show(
-    context: &Context,
-    caller: Caller,
-    query: DoorQuery,
-) -> Result<GateEvent, Problem> {
+pub async fn show(context: &Context, caller: Caller, query: DoorQuery) -> Result<GateEvent, Problem> {
     let Door { event, name: door } = Door::of(context, &caller, &query)?;
     let (details, terms) = (&event.details, Terms::of(&event));
     let sections = event.plan.sections.iter();
@@ -45,9 +41,7 @@ pub async fn show(
         sections: event.section_names.clone(),
         keys: context.ticket_keys.published().keys.clone(),
         code_key: code_key(context, &event).map(CodeKey::text),
-        places: sections
-            .map(|section| u64::from(section.layout.capacity()))
-            .sum(),
+        places: sections.map(|section| u64::from(section.layout.capacity())).sum(),
         shop: context.config.shop.name.clone(),
         special_ticket_types: special_types.map(|kind| kind.name.clone()).collect(),
         checks_id: details.has_resale_protection,

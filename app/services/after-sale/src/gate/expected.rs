@@ -23,11 +23,7 @@ pub async fn expected(
     shared_list(&lists.expected, context, event, make).await
 }
 
-fn make(
-    context: &Context,
-    places: &Places<'_>,
-    mut copy: EventCopy,
-) -> Result<Vec<Expected>, Problem> {
+fn make(context: &Context, places: &Places<'_>, mut copy: EventCopy) -> Result<Vec<Expected>, Problem> {
     let mut opener = Opener::new(context, places);
     let mut expected = Vec::new();
     let rules = Terms::of(places.record());
@@ -51,9 +47,7 @@ fn make(
             has_left: state == "left",
         });
         let name_of_order = order.map(order_name);
-        let buyer = opened
-            .buyer_name
-            .filter(|buyer| Some(buyer) != holder.name.as_ref());
+        let buyer = opened.buyer_name.filter(|buyer| Some(buyer) != holder.name.as_ref());
         let names = [&holder.name, &buyer, &opened.email, &name_of_order];
         let terms = SearchTerms::new(&names, [&holder.section, &holder.seat]);
         expected.push(Expected {

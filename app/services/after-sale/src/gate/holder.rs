@@ -60,15 +60,9 @@ pub(super) struct HolderNames {
 }
 
 impl HolderNames {
-    pub fn of(
-        &mut self,
-        context: &Context,
-        event: &EventRecord,
-        ticket: &Ticket,
-    ) -> Option<String> {
+    pub fn of(&mut self, context: &Context, event: &EventRecord, ticket: &Ticket) -> Option<String> {
         let answers = self.answers.entry((ticket.buyer, ticket.order));
-        let answers = answers
-            .or_insert_with(|| answers_of(context, ticket.buyer, ticket.order).unwrap_or_default());
+        let answers = answers.or_insert_with(|| answers_of(context, ticket.buyer, ticket.order).unwrap_or_default());
         answers.name(event, ticket.leg.into(), ticket.ordinal)
     }
 }

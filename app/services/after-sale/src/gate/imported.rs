@@ -31,15 +31,9 @@ pub fn shard(record: &EventRecord) -> ShardId {
 }
 
 /// The ticket that another system has sold with this code.
-pub fn find(
-    context: &Context,
-    record: &EventRecord,
-    code: ShortCode,
-) -> Result<Option<TicketId>, Problem> {
+pub fn find(context: &Context, record: &EventRecord, code: ShortCode) -> Result<Option<TicketId>, Problem> {
     let (event, shard) = (record.plan.event, shard(record));
     let id = ticket_id(event, shard, code);
-    let is_known = context.read(shard, |ledger, _| {
-        ledger.imported().get(event, id).is_some()
-    })?;
+    let is_known = context.read(shard, |ledger, _| ledger.imported().get(event, id).is_some())?;
     Ok(is_known.then_some(id))
 }

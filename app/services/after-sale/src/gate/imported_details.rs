@@ -23,9 +23,7 @@ pub fn open_details(context: &Context, sealed: &[u8]) -> Option<Details> {
     let plain = context.config.people.open(Purpose::ImportedTicket, sealed);
     let details = plain.and_then(|plain| serde_json::from_slice(&plain).ok());
     if details.is_none() {
-        tracing::error!(
-            "an imported ticket cannot be decrypted; do all nodes have the same `secret`?"
-        );
+        tracing::error!("an imported ticket cannot be decrypted; do all nodes have the same `secret`?");
     }
     details
 }

@@ -50,8 +50,7 @@ impl EventCopy {
         for shard in shards(record) {
             context.read(shard, |ledger, _| {
                 copy.sold.extend(ledger.tickets().of_event(event));
-                copy.imported
-                    .extend(ledger.imported().of_event(event).cloned());
+                copy.imported.extend(ledger.imported().of_event(event).cloned());
                 copy.doors.add(shard, ledger, event);
                 copy.cursor.push((shard, ledger.feed_sequence() + 1));
             })?;
@@ -68,9 +67,7 @@ impl EventCopy {
     /// The copy has none afterwards.
     pub fn tickets(&mut self) -> impl Iterator<Item = KnownTicket> + use<> {
         let types = std::mem::take(&mut self.types).into_iter();
-        let types: HashMap<(LegKey, u8), u8> = types
-            .map(|(leg, ordinal, kind)| ((leg, ordinal), kind))
-            .collect();
+        let types: HashMap<(LegKey, u8), u8> = types.map(|(leg, ordinal, kind)| ((leg, ordinal), kind)).collect();
         let sold = std::mem::take(&mut self.sold).into_iter();
         let sold = sold.flat_map(EventTickets::list).map(move |listed| {
             let leg = LegKey {
@@ -100,13 +97,7 @@ pub(super) async fn shared_list<T: Send + Sync + 'static>(
         let copy = EventCopy::read(&owned, &record)?;
         Ok(Arc::new(make(&owned, &places, copy)?))
     };
-    let list = lists.get(
-        event.plan.event,
-        now,
-        &context.calculations,
-        None,
-        calculate,
-    );
+    let list = lists.get(event.plan.event, now, &context.calculations, None, calculate);
     list.await
 }
 
@@ -155,11 +146,7 @@ impl KnownTicket {
     }
 
     /// A ticket that this node knows. Its shard decides whether it exists.
-    pub fn find(
-        context: &Context,
-        event: &EventRecord,
-        id: TicketId,
-    ) -> Result<Option<Self>, Problem> {
+    pub fn find(context: &Context, event: &EventRecord, id: TicketId) -> Result<Option<Self>, Problem> {
         let found = context.read(id.shard(), |ledger, _| {
             let tickets = ledger.tickets();
             let sold = tickets.get(id).map(|ticket| ListedTicket {
@@ -173,9 +160,7 @@ impl KnownTicket {
         Ok(match found {
             (Some(listed), _) => {
                 let order = listed.ticket.order;
-                let ticket_type = match context.read(order.home(), |ledger, _| {
-                    ledger.order(order)?.ticket_price(id)
-                }) {
+                let ticket_type = match context.read(order.home(), |ledger, _| ledger.order(order)?.ticket_price(id)) {
                     Ok(Some(price)) => price.ticket_type,
                     // The doors go on without a replica of the order's shard.
                     Ok(None) | Err(_) => 0,
@@ -192,10 +177,7 @@ impl KnownTicket {
     /// The ticket with the number of its type; `None` if another system has sold it.
     pub fn sold_here(&self) -> Option<(&Ticket, u8)> {
         match &self.origin {
-            Origin::Sold {
-                ticket,
-                ticket_type,
-            } => Some((ticket, *ticket_type)),
+            Origin::Sold { ticket, ticket_type } => Some((ticket, *ticket_type)),
             Origin::Imported(..) => None,
         }
     }
@@ -238,9 +220,7 @@ impl KnownTicket {
     /// The names by which rules for doors can mean the ticket's part of the hall.
     pub fn parts(&self, event: &EventRecord, holder: &Holder) -> Vec<String> {
         let block = holder.section.clone().into_iter();
-        block
-            .chain(self.section(event).map(str::to_owned))
-            .collect()
+        block.chain(self.section(event).map(str::to_owned)).collect()
     }
 }
 
@@ -282,10 +262,7 @@ impl<'a> Opener<'a> {
     /// `None` if the details of an imported ticket were damaged.
     pub fn open(&mut self, known: &KnownTicket) -> Result<Option<OpenedTicket>, Problem> {
         Ok(match &known.origin {
-            Origin::Sold {
-                ticket,
-                ticket_type,
-            } => {
+            Origin::Sold { ticket, ticket_type } => {
                 let buyer = self.buyers.entry((ticket.buyer, ticket.order));
                 let buyer = buyer.or_insert_with(|| profile_of(self.context, ticket));
                 let forms = code_forms(self.context, known.id)?;
@@ -307,16 +284,14 @@ impl<'a> Opener<'a> {
                     code: short_code.text(),
                 })
             }
-            Origin::Imported(sealed, _) => {
-                open_details(self.context, sealed).map(|details| OpenedTicket {
-                    short_code: ShortCode::read(&details.code),
-                    code: details.code.clone(),
-                    holder: self.holder(details),
-                    email: None,
-                    buyer_name: None,
-                    forms: None,
-                })
-            }
+            Origin::Imported(sealed, _) => open_details(self.context, sealed).map(|details| OpenedTicket {
+                short_code: ShortCode::read(&details.code),
+                code: details.code.clone(),
+                holder: self.holder(details),
+                email: None,
+                buyer_name: None,
+                forms: None,
+            }),
         })
     }
 
@@ -342,7 +317,5 @@ impl<'a> Opener<'a> {
 fn parts(places: &Places<'_>) -> HashSet<String> {
     let sections = (0..).map(SectionNo).zip(&places.record().plan.sections);
     let blocks = sections.filter_map(|(section, _)| places.in_hall(section)?.block);
-    blocks
-        .chain(places.record().section_names.iter().cloned())
-        .collect()
+    blocks.chain(places.record().section_names.iter().cloned()).collect()
 }

@@ -103,11 +103,7 @@ impl Rows {
     }
 }
 
-fn make(
-    context: &Context,
-    places: &Places<'_>,
-    mut copy: EventCopy,
-) -> Result<TicketList, Problem> {
+fn make(context: &Context, places: &Places<'_>, mut copy: EventCopy) -> Result<TicketList, Problem> {
     let record = places.record();
     let ending = cursor_ending(context, record)?;
     let mut opener = Opener::new(context, places);
@@ -125,11 +121,7 @@ fn make(
         let forms = opened.forms;
         // The codes of other systems can be running numbers, also long ones, and each guess would decrypt a name.
         opened.holder.name = opened.holder.name.filter(|_| forms.is_some());
-        let refused = |revision| {
-            forms
-                .into_iter()
-                .flat_map(move |forms| forms.refused(revision))
-        };
+        let refused = |revision| forms.into_iter().flat_map(move |forms| forms.refused(revision));
         let seal = |short| seal(short, nonce, &opened.holder, known.section(record));
         for revision in ledger::shard_generation::revisions_before(known.revision) {
             for short in refused(revision) {
@@ -158,8 +150,7 @@ fn make(
             link,
             &seal(opened.short_code),
         );
-        rows.states
-            .extend(states_of(row, &known, &copy.doors, &terms));
+        rows.states.extend(states_of(row, &known, &copy.doors, &terms));
     }
     let document = TicketsDocument {
         cursor: cursor_text(&copy.cursor, &ending),
@@ -168,10 +159,7 @@ fn make(
         hashes: URL_SAFE_NO_PAD.encode(rows.hashes),
         links: URL_SAFE_NO_PAD.encode(rows.links),
         details: URL_SAFE_NO_PAD.encode(rows.details),
-        sections: record
-            .plan
-            .has_areas()
-            .then(|| URL_SAFE_NO_PAD.encode(rows.sections)),
+        sections: record.plan.has_areas().then(|| URL_SAFE_NO_PAD.encode(rows.sections)),
         states: rows.states,
         unpaid: super::unpaid::hashes(context, record)?,
     };
@@ -187,25 +175,15 @@ fn states_of(row: usize, known: &KnownTicket, doors: &DoorNames, terms: &Terms) 
     if known.is_void {
         return vec![json!([row, "void"])];
     }
-    let uses = terms.uses(&known.scans).map(|(state, first)| {
-        json!([
-            row,
-            state,
-            doors.get(known.id.shard(), first.door),
-            first.at_s
-        ])
-    });
+    let uses = terms
+        .uses(&known.scans)
+        .map(|(state, first)| json!([row, state, doors.get(known.id.shard(), first.door), first.at_s]));
     uses.collect()
 }
 
 /// `section` is the event's section, which is the last line if the holder's part of the hall has another name.
 fn seal(short: ShortCode, nonce: [u8; 12], holder: &Holder, section: Option<&str>) -> Vec<u8> {
-    let texts = [
-        &holder.seat,
-        &holder.name,
-        &holder.ticket_type,
-        &holder.section,
-    ];
+    let texts = [&holder.seat, &holder.name, &holder.ticket_type, &holder.section];
     let texts = texts.map(|text| text.as_deref().unwrap_or_default());
     let other = section.filter(|section| holder.section.as_deref() != Some(section));
     let lines = texts.into_iter().chain(other);

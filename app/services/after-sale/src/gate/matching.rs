@@ -18,10 +18,7 @@ pub struct SearchTerms {
 impl SearchTerms {
     /// `place` is the section and the seat.
     pub fn new(names: &[&Option<String>], place: [&Option<String>; 2]) -> Self {
-        let place = place
-            .into_iter()
-            .flatten()
-            .flat_map(|text| seat_tokens(text));
+        let place = place.into_iter().flatten().flat_map(|text| seat_tokens(text));
         Self {
             words: searchable(names.iter().copied().flatten()),
             place: place.collect(),
@@ -48,10 +45,7 @@ impl SearchText {
     pub fn parse(text: &str) -> Result<Self, Problem> {
         let names = NameSearch::new(text);
         if names.is_too_short() {
-            return Err(Problem::field(
-                "text",
-                format!("at least {CHARS_MIN} characters"),
-            ));
+            return Err(Problem::field("text", format!("at least {CHARS_MIN} characters")));
         }
         Ok(Self {
             names,
@@ -60,11 +54,7 @@ impl SearchText {
     }
 
     /// The best matches in the order of `tickets`, and whether there are more. A matching seat excludes matches by name.
-    pub fn select<'a, T>(
-        &self,
-        tickets: &'a [T],
-        terms: impl Fn(&T) -> &SearchTerms,
-    ) -> (Vec<&'a T>, bool) {
+    pub fn select<'a, T>(&self, tickets: &'a [T], terms: impl Fn(&T) -> &SearchTerms) -> (Vec<&'a T>, bool) {
         let ranked = tickets.iter().enumerate();
         let ranked = ranked.filter_map(|(at, ticket)| Some((self.rank(terms(ticket))?, at)));
         let mut ranked: Vec<(Rank, usize)> = ranked.collect();

@@ -14,10 +14,7 @@ use super::setups::end_of_evening;
 ///
 /// # Errors
 /// `EVENT_UNKNOWN` if there is none.
-pub async fn next_event(
-    context: &Context,
-    wanted: Option<&str>,
-) -> Result<Arc<EventRecord>, Problem> {
+pub async fn next_event(context: &Context, wanted: Option<&str>) -> Result<Arc<EventRecord>, Problem> {
     let wanted = wanted.unwrap_or_default();
     if let Some(event) = text::parse_event(wanted) {
         return context.event_to_change(event).await;

@@ -9,11 +9,7 @@ use super::terms::Terms;
 
 /// The scans that are not undone, oldest first. The earliest admission of a day is the entry, and a later one the clash.
 pub fn in_time_order(terms: &Terms, recorded: &[RecordedScan]) -> Vec<RecordedScan> {
-    let mut scans: Vec<_> = recorded
-        .iter()
-        .filter(|it| !it.is_undone)
-        .copied()
-        .collect();
+    let mut scans: Vec<_> = recorded.iter().filter(|it| !it.is_undone).copied().collect();
     for index in 0..scans.len() {
         let (earlier, later) = scans.split_at_mut(index);
         let scan = &mut later[0];

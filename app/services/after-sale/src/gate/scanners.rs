@@ -17,11 +17,7 @@ use sale::orders::contact::{Contact, contact};
 const REVOCATIONS_BATCH_MAX: usize = 64;
 
 /// The scanners of an event: phones, relays, and keys with the role `gate`.
-pub async fn list(
-    context: &Context,
-    caller: Caller,
-    event_id: &str,
-) -> Result<ScannerList, Problem> {
+pub async fn list(context: &Context, caller: Caller, event_id: &str) -> Result<ScannerList, Problem> {
     let record = context.event_to_change(parse_event_id(event_id)?).await?;
     let mut keys = scanners_of(context, &caller, &record).await?;
     let now = context.backend.now();
@@ -29,10 +25,7 @@ pub async fn list(
     keys.sort_by_key(|(id, key)| (key.created_at, *id));
     let view = |(id, key): (KeyId, KeyRecord)| ScannerView {
         scanner_id: id.to_string(),
-        status: if key.revoked_at.is_some()
-            || has_lost_its_member(context, &key)
-            || has_lost_its_key(context, &key)
-        {
+        status: if key.revoked_at.is_some() || has_lost_its_member(context, &key) || has_lost_its_key(context, &key) {
             "revoked".into()
         } else {
             "active".into()
@@ -67,10 +60,7 @@ pub async fn revoke(
     let (id, key) = found.ok_or_else(unknown)?;
     if key.revoked_at.is_none() {
         revoke_scanner(context, &audit, id, &key).await?;
-        context
-            .backend
-            .catch_up(SYSTEM, context.config.limits.deadline)
-            .await?;
+        context.backend.catch_up(SYSTEM, context.config.limits.deadline).await?;
     }
     Ok(())
 }
@@ -82,21 +72,13 @@ async fn scanners_of(
     event: &EventRecord,
 ) -> Result<Vec<(KeyId, KeyRecord)>, Problem> {
     context.require(caller, Task::Doors, event)?;
-    context
-        .backend
-        .catch_up(SYSTEM, context.config.limits.deadline)
-        .await?;
+    context.backend.catch_up(SYSTEM, context.config.limits.deadline).await?;
     let mut keys = context.backend.gate_keys(HouseId(event.organizer));
     keys.retain(|(_, key)| key.event == Some(event.plan.event));
     Ok(keys)
 }
 
-async fn revoke_scanner(
-    context: &Context,
-    audit: &AuditContext,
-    id: KeyId,
-    key: &KeyRecord,
-) -> Result<(), Problem> {
+async fn revoke_scanner(context: &Context, audit: &AuditContext, id: KeyId, key: &KeyRecord) -> Result<(), Problem> {
     let entry = audit.entry(context, "gate.revoke", format!("{id} {:?}", key.name));
     let (at, deadline) = (context.backend.now(), context.config.limits.deadline);
     let command = CatalogueCommand::RevokeKey { key: id, at };
@@ -107,8 +89,7 @@ async fn revoke_scanner(
 
 /// Whether the API key that has set up a scanner was revoked or has expired.
 pub fn has_lost_its_key(context: &Context, key: &KeyRecord) -> bool {
-    key.set_up_by_key
-        .is_some_and(|id| context.has_key_ended(id))
+    key.set_up_by_key.is_some_and(|id| context.has_key_ended(id))
 }
 
 /// Whether the member who has set up a scanner was removed, was erased, or has lost the doors of its event.
@@ -118,19 +99,13 @@ pub fn has_lost_its_member(context: &Context, key: &KeyRecord) -> bool {
     };
     let live = context.backend.event(event).map(|record| record.organizer);
     let archived = || Some(context.backend.archived_event(event)?.organizer);
-    live.or_else(archived).map(HouseId).is_some_and(|house| {
-        !read_people(&*context.backend, |people, _| {
-            runs_doors(people, house, event, member)
-        })
-    })
+    live.or_else(archived)
+        .map(HouseId)
+        .is_some_and(|house| !read_people(&*context.backend, |people, _| runs_doors(people, house, event, member)))
 }
 
 /// Revokes the scanners that have lost their member. Call this before a member gets a role or an event: they would work again with it.
-pub async fn revoke_orphaned_scanners(
-    context: &Context,
-    audit: &AuditContext,
-    house: HouseId,
-) -> Result<(), Problem> {
+pub async fn revoke_orphaned_scanners(context: &Context, audit: &AuditContext, house: HouseId) -> Result<(), Problem> {
     let (mut keys, now) = (context.backend.gate_keys(house), context.backend.now());
     keys.retain(|(_, key)| {
         let is_live = key.revoked_at.is_none() && key.expires_at.is_none_or(|end| now < end);

@@ -31,17 +31,14 @@ const SCANS_MAX: usize = ledger::limits::SCANS_PER_COMMAND_MAX;
 pub const BATCH_BYTES_MAX: usize = 512 << 10;
 
 /// The scan's number, what the door wants, and when it was scanned. `at` is the place in the request.
-fn parse_scan(
-    request: &ScanRequest,
-    at: usize,
-) -> Result<(ScanId, ScanAction, Timestamp), Problem> {
+fn parse_scan(request: &ScanRequest, at: usize) -> Result<(ScanId, ScanAction, Timestamp), Problem> {
     let field = |name: &str| format!("scans[{at}].{name}");
     let id = |name: &str, text: Option<&String>| {
         let id = text.and_then(|text| scan_id(text));
         id.ok_or_else(|| Problem::field(field(name), "a UUID"))
     };
-    let scanned_at = text::parse_time(&request.at)
-        .ok_or_else(|| Problem::field(field("at"), "an RFC 3339 time since 1970"))?;
+    let scanned_at =
+        text::parse_time(&request.at).ok_or_else(|| Problem::field(field("at"), "an RFC 3339 time since 1970"))?;
     let number = id("scan_id", Some(&request.scan_id))?;
     let action = match request.kind {
         ScanKind::Entry => ScanAction::Entry,
@@ -143,9 +140,7 @@ impl Batch {
                         period: terms.period_for(area, recorded_at),
                     };
                     // Other systems print their codes.
-                    let is_ours = known
-                        .as_ref()
-                        .is_none_or(|known| known.sold_here().is_some());
+                    let is_ours = known.as_ref().is_none_or(|known| known.sold_here().is_some());
                     let secret = code_key.filter(|_| is_ours);
                     let secret = secret.zip(short).map(|(key, short)| key.secret(short));
                     let is_copied = secret.is_some_and(|secret| {
@@ -215,11 +210,7 @@ impl Batch {
 }
 
 /// Without the ticket's section, its days and its kind would not be checked. So at an event with areas, a replica that lags catches up.
-async fn find_ticket(
-    context: &Context,
-    event: &EventRecord,
-    id: TicketId,
-) -> Result<Option<KnownTicket>, Problem> {
+async fn find_ticket(context: &Context, event: &EventRecord, id: TicketId) -> Result<Option<KnownTicket>, Problem> {
     let known = KnownTicket::find(context, event, id)?;
     if known.is_some() || !event.plan.has_areas() || !shards(event).contains(&id.shard()) {
         return Ok(known);

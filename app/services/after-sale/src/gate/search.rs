@@ -31,10 +31,7 @@ pub async fn find(
     let handles = Handles::of(context, &caller, event.plan.event);
     let today = Terms::of(&event).period_at(context.backend.now());
     let (found, more) = wanted.select(&expected[..], |expected| &expected.terms);
-    let tickets = found
-        .into_iter()
-        .map(|it| view(it, &handles, today))
-        .collect();
+    let tickets = found.into_iter().map(|it| view(it, &handles, today)).collect();
     Ok(FoundTickets { tickets, more })
 }
 

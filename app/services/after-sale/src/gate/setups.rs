@@ -140,10 +140,7 @@ pub async fn create(
         return Err(Problem::new(Code::ROLE_MISSING, detail));
     }
     if context.is_archive() {
-        return Err(Problem::new(
-            Code::EVENT_ARCHIVED,
-            "restore the event first",
-        ));
+        return Err(Problem::new(Code::EVENT_ARCHIVED, "restore the event first"));
     }
     let entry = |action: &str, about| audit.entry(context, action, about);
     set_up(context, &record, &request.door, Some(&caller), entry).await

@@ -30,19 +30,12 @@ impl Terms {
         let areas = details.areas.iter().map(|area| GateArea {
             name: area.name.clone(),
             kind: kind_view(area.kind),
-            sections: area
-                .sections()
-                .map(|it| record.section_name(it).to_owned())
-                .collect(),
+            sections: area.sections().map(|it| record.section_name(it).to_owned()).collect(),
             days: area.days.clone(),
         });
         let has_days = details.areas.iter().any(|area| !area.days.is_empty());
         Self {
-            days: if has_days {
-                details.days.clone()
-            } else {
-                Vec::new()
-            },
+            days: if has_days { details.days.clone() } else { Vec::new() },
             areas: areas.collect(),
         }
     }
@@ -58,8 +51,7 @@ impl Terms {
     /// The days with the periods whose scans count for them. A time between two days belongs to the closer one, so that an early entry
     /// and a late exit count for the day that was meant.
     pub fn periods(&self) -> impl Iterator<Item = (&Day, Period)> {
-        let middle =
-            |before: &Day, after: &Day| Timestamp(before.ends_at.0.midpoint(after.starts_at.0));
+        let middle = |before: &Day, after: &Day| Timestamp(before.ends_at.0.midpoint(after.starts_at.0));
         self.days.iter().enumerate().map(move |(at, day)| {
             let (before, after) = (self.days[..at].last(), self.days.get(at + 1));
             let period = Period {
@@ -95,10 +87,7 @@ impl Terms {
     }
 
     /// [`use_during`] for each day on which a ticket was used, or once at an event without days.
-    pub fn uses<'a>(
-        &self,
-        scans: &'a [RecordedScan],
-    ) -> impl Iterator<Item = (&'static str, &'a RecordedScan)> {
+    pub fn uses<'a>(&self, scans: &'a [RecordedScan]) -> impl Iterator<Item = (&'static str, &'a RecordedScan)> {
         let days = self.periods().map(|(_, period)| Some(period));
         let periods = days.chain(self.days.is_empty().then_some(None));
         periods.filter_map(move |period| use_during(scans, period))
@@ -118,10 +107,7 @@ impl Terms {
         };
         parts.push(area.name.clone());
         let names_it = |rules: &&DoorRules| rules.sections.iter().any(|it| parts.contains(it));
-        let doors = plan
-            .doors
-            .iter()
-            .filter(|it| !is_extra(area) || names_it(it));
+        let doors = plan.doors.iter().filter(|it| !is_extra(area) || names_it(it));
         let doors: Vec<DoorRules> = doors.cloned().collect();
         if is_extra(area) && doors.iter().all(|rules| rules.name != door) {
             let instead = Instead {
@@ -130,10 +116,7 @@ impl Terms {
             };
             return Some(("no_admission", instead));
         }
-        let plan = DoorPlan {
-            doors: &doors,
-            ..plan
-        };
+        let plan = DoorPlan { doors: &doors, ..plan };
         self.day_refusal(area, now)
             .or_else(|| plan.refusal(door, &parts, now).map(refusal_of))
     }

@@ -26,11 +26,7 @@ pub(super) struct Archived {
 
 impl Archived {
     /// `listed`: events that the read model has of the person. They are found without the index.
-    pub async fn of(
-        context: &Context,
-        person: BuyerId,
-        listed: BTreeSet<EventId>,
-    ) -> Result<Self, Problem> {
+    pub async fn of(context: &Context, person: BuyerId, listed: BTreeSet<EventId>) -> Result<Self, Problem> {
         let begin = || std::future::ready(watch(context, &listed));
         let (watch, mut events) = context.until_unmoved(begin).await?;
         let mut is_complete = true;
@@ -53,10 +49,7 @@ impl Archived {
                 }
                 // The tickets of coming events are shown in any case.
                 Err(problem) => {
-                    tracing::warn!(
-                        why = problem.detail(),
-                        "a buyer's list lacks an archived event"
-                    );
+                    tracing::warn!(why = problem.detail(), "a buyer's list lacks an archived event");
                     is_complete = false;
                 }
             }
@@ -75,29 +68,19 @@ impl Archived {
 }
 
 /// Begins to watch the listed live events and those that can move soon, and returns the archived ones.
-fn watch(
-    context: &Context,
-    listed: &BTreeSet<EventId>,
-) -> Result<Option<(MoveWatch, BTreeSet<EventId>)>, Problem> {
-    let (archived, live): (BTreeSet<_>, BTreeSet<_>) =
-        read_catalogue(&*context.backend, |catalogue| {
-            let archive = catalogue.archive();
-            let moving = archive
-                .sealing()
-                .map(|(event, _)| event)
-                .chain(archive.restored());
-            let events = listed.iter().copied().chain(moving);
-            events.partition(|event| archive.event(*event).is_some())
-        });
+fn watch(context: &Context, listed: &BTreeSet<EventId>) -> Result<Option<(MoveWatch, BTreeSet<EventId>)>, Problem> {
+    let (archived, live): (BTreeSet<_>, BTreeSet<_>) = read_catalogue(&*context.backend, |catalogue| {
+        let archive = catalogue.archive();
+        let moving = archive.sealing().map(|(event, _)| event).chain(archive.restored());
+        let events = listed.iter().copied().chain(moving);
+        events.partition(|event| archive.event(*event).is_some())
+    });
     let watch = MoveWatch::begin(context, live.into_iter().collect())?;
     Ok(watch.map(|watch| (watch, archived)))
 }
 
 /// Those of the events that are archived, each once.
-pub(super) fn past_events(
-    context: &Context,
-    events: impl Iterator<Item = EventId>,
-) -> Vec<PastEvent> {
+pub(super) fn past_events(context: &Context, events: impl Iterator<Item = EventId>) -> Vec<PastEvent> {
     let archived: BTreeMap<_, _> = read_catalogue(&*context.backend, |catalogue| {
         let summary = |event| Some((event, catalogue.archive().event(event)?.clone()));
         events.filter_map(summary).collect()

@@ -31,12 +31,7 @@ impl ShardPage {
     ///
     /// # Errors
     /// `NOT_READY` if this node cannot read the first of them now.
-    pub async fn read(
-        context: &Context,
-        shard: ShardId,
-        from: u64,
-        limit: usize,
-    ) -> Result<Self, Problem> {
+    pub async fn read(context: &Context, shard: ShardId, from: u64, limit: usize) -> Result<Self, Problem> {
         let mut kept = context.backend.feed_range(shard);
         let mut next = from.max(kept.start).min(kept.end);
         let mut lines: Vec<FeedLine> = Vec::new();
@@ -67,12 +62,7 @@ impl ShardPage {
     }
 
     /// With the changes of `only`, or of all events.
-    pub async fn view(
-        &self,
-        context: &Context,
-        shards: u16,
-        only: Option<EventId>,
-    ) -> Result<FeedView, Problem> {
+    pub async fn view(&self, context: &Context, shards: u16, only: Option<EventId>) -> Result<FeedView, Problem> {
         let (mut renderer, mut facts) = (Renderer::new(context), Vec::new());
         for line in &self.lines {
             if only.is_none() || line.change().map(|change| change.event()) == only {
@@ -96,12 +86,7 @@ impl ShardPage {
 }
 
 /// The changes of an event in one shard, for the people who run the event.
-pub async fn feed(
-    context: &Context,
-    caller: Caller,
-    event_id: &str,
-    params: FeedQuery,
-) -> Result<FeedView, Problem> {
+pub async fn feed(context: &Context, caller: Caller, event_id: &str, params: FeedQuery) -> Result<FeedView, Problem> {
     let event = parse_event_id(event_id)?;
     let record = context.event(event)?;
     context.require(&caller, Task::Orders, &record)?;
@@ -119,7 +104,6 @@ pub async fn feed(
         let detail = "this node does not keep these changes; load the present state again, then continue from the member `first`";
         return Err(Problem::new(Code::FEED_GONE, detail).with("first", first));
     }
-    page.hides_imported_ids =
-        caller.role == Role::ReadOnly || !context.rights(&caller).may(Task::People, &record);
+    page.hides_imported_ids = caller.role == Role::ReadOnly || !context.rights(&caller).may(Task::People, &record);
     page.view(context, shards, Some(event)).await
 }

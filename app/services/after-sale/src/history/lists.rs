@@ -27,10 +27,7 @@ use sale::tickets::show::{PASSED_ON, ticket_status};
 use super::archived::{Archived, past_events};
 use crate::holders::offers::handed_to;
 
-fn page_request<Id>(
-    query: &ListQuery,
-    parse: fn(&str) -> Option<Id>,
-) -> Result<PageRequest<Id>, Problem> {
+fn page_request<Id>(query: &ListQuery, parse: fn(&str) -> Option<Id>) -> Result<PageRequest<Id>, Problem> {
     let after = query.after.as_deref().map(|after| {
         let invalid = || Problem::new(Code::QUERY_INVALID, "an id from this list").at("after");
         parse(after).ok_or_else(invalid)
@@ -59,26 +56,17 @@ fn cut_page<Id: Copy + Ord, T>(
     let mut lines: Vec<(Id, T)> = rest.take(page.limit).collect();
     let more = lines.len() == page.limit;
     lines.truncate(page.limit - 1);
-    let next = lines
-        .last()
-        .filter(|_| more)
-        .map(|(id, _)| text::id(number(*id)));
+    let next = lines.last().filter(|_| more).map(|(id, _)| text::id(number(*id)));
     (lines.into_iter().map(|(_, line)| line).collect(), next)
 }
 
 /// The caller's orders.
-pub async fn orders(
-    context: &Context,
-    caller: Caller,
-    params: ListQuery,
-) -> Result<OrderList, Problem> {
+pub async fn orders(context: &Context, caller: Caller, params: ListQuery) -> Result<OrderList, Problem> {
     let buyer = caller.require_buyer()?;
     let page = page_request(&params, text::parse_order)?;
     let read = lines_to_read(&caller, page);
     let mut listing = query(context, move |history| history.orders_of(buyer, read)).await?;
-    listing
-        .lines
-        .retain(|line| context.shows(caller.house, line.event));
+    listing.lines.retain(|line| context.shows(caller.house, line.event));
     let open = listing.lines.iter().filter(|line| line.closed.is_none());
     let events = open.map(|line| line.event).collect();
     let archived = Box::pin(Archived::of(context, buyer, events)).await?;
@@ -119,11 +107,7 @@ pub async fn orders(
 }
 
 /// The caller's tickets, also those that others have passed on to them.
-pub async fn tickets(
-    context: &Context,
-    caller: Caller,
-    params: ListQuery,
-) -> Result<TicketList, Problem> {
+pub async fn tickets(context: &Context, caller: Caller, params: ListQuery) -> Result<TicketList, Problem> {
     let buyer = caller.require_buyer()?;
     let page = page_request(&params, text::parse_ticket)?;
     let read = lines_to_read(&caller, page);
@@ -132,30 +116,17 @@ pub async fn tickets(
     listing.lines.retain(is_shown);
     let events = listing.lines.iter().map(|it| it.section.event).collect();
     let archived = Box::pin(Archived::of(context, buyer, events)).await?;
-    let received = handed_to(context, buyer)?
-        .into_iter()
-        .map(|(ticket, _)| ticket);
-    let live = received
-        .filter(|ticket| ticket.buyer == buyer)
-        .chain(listing.lines);
+    let received = handed_to(context, buyer)?.into_iter().map(|(ticket, _)| ticket);
+    let live = received.filter(|ticket| ticket.buyer == buyer).chain(listing.lines);
     let mut lines: BTreeMap<TicketId, HeldTicket> = live
         .map(|ticket| Ok((ticket.id, current_ticket(context, ticket)?)))
         .collect::<Result<_, Problem>>()?;
-    lines.extend(
-        archived
-            .holdings
-            .tickets
-            .iter()
-            .map(|held| (held.ticket.id, *held)),
-    );
+    lines.extend(archived.holdings.tickets.iter().map(|held| (held.ticket.id, *held)));
     lines.retain(|_, held| is_shown(&held.ticket));
     let (lines, next) = cut_page(lines, page, |ticket| ticket.0);
     let mut by_event = BTreeMap::<EventId, Vec<HeldTicket>>::new();
     for held in lines {
-        by_event
-            .entry(held.ticket.section.event)
-            .or_default()
-            .push(held);
+        by_event.entry(held.ticket.section.event).or_default().push(held);
     }
     let mut complete = listing.complete && is_current(context) && archived.is_complete(context)?;
     let mut tickets = Vec::new();
@@ -166,10 +137,7 @@ pub async fn tickets(
         match Box::pin(summaries(context, &event, held)).await {
             Ok(summaries) => tickets.extend(summaries),
             Err(problem) if matches!(event, AnyEvent::Archived(_)) => {
-                tracing::warn!(
-                    why = problem.detail(),
-                    "a buyer's list lacks an archived event"
-                );
+                tracing::warn!(why = problem.detail(), "a buyer's list lacks an archived event");
                 complete = false;
             }
             Err(problem) => return Err(problem),
@@ -199,11 +167,7 @@ fn current_ticket(context: &Context, ticket: Ticket) -> Result<HeldTicket, Probl
     })
 }
 
-async fn summaries(
-    context: &Context,
-    event: &AnyEvent,
-    tickets: &[HeldTicket],
-) -> Result<Vec<TicketSummary>, Problem> {
+async fn summaries(context: &Context, event: &AnyEvent, tickets: &[HeldTicket]) -> Result<Vec<TicketSummary>, Problem> {
     let record = context.whole_record(event).await?;
     let _documents = context.load_documents(&record).await?;
     let places = Places::of(context, &record)?;
@@ -245,11 +209,7 @@ fn is_current(context: &Context) -> bool {
 }
 
 /// The phase of an order in its home shard; `None` when the ledger has removed it.
-fn current_phase(
-    context: &Context,
-    order: OrderId,
-    buyer: BuyerId,
-) -> Result<Option<OrderPhase>, Problem> {
+fn current_phase(context: &Context, order: OrderId, buyer: BuyerId) -> Result<Option<OrderPhase>, Problem> {
     let (Some(found), _) = read_local(context, order)? else {
         return Ok(None);
     };

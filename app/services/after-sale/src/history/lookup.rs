@@ -30,9 +30,7 @@ pub async fn changes(context: &Context, shard: ShardId, subjects: Vec<u128>) -> 
     let newest = tokio::time::timeout(context.config.limits.deadline, newest).await;
     lines.sort_by_key(|line| line.number);
     lines.dedup_by_key(|line| line.number);
-    let changes = lines
-        .iter()
-        .filter_map(|line| Some((line.at, line.change()?.clone())));
+    let changes = lines.iter().filter_map(|line| Some((line.at, line.change()?.clone())));
     Changes {
         lines: changes.collect(),
         is_complete: !indexed.has_gaps && matches!(newest, Ok(Ok(true))),

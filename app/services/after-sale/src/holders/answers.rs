@@ -49,20 +49,10 @@ pub async fn change(
     }
     let starts_at = shared.record.details.starts_at;
     if starts_at.is_some_and(|at| at <= context.backend.now()) {
-        return Err(Problem::new(
-            Code::TRANSITION_ILLEGAL,
-            "the event has begun",
-        ));
+        return Err(Problem::new(Code::TRANSITION_ILLEGAL, "the event has begun"));
     }
     shared.apply(request)?;
-    save_answers(
-        context,
-        &shared.record,
-        shared.caller,
-        shared.order.id,
-        &shared.answers,
-    )
-    .await?;
+    save_answers(context, &shared.record, shared.caller, shared.order.id, &shared.answers).await?;
     report_correction(context, shared.order.id).await?;
     shared.view(context)
 }
@@ -122,8 +112,7 @@ impl SharedOrder {
             view.tickets.retain(|ticket| !ticket.transferred);
             let seats = self.seats.iter().filter(|(_, is_own)| *is_own);
             let mut own = seats.zip(&view.tickets);
-            view.complete =
-                own.all(|((seat, _), it)| self.check_complete(*seat, &it.answers, "").is_ok());
+            view.complete = own.all(|((seat, _), it)| self.check_complete(*seat, &it.answers, "").is_ok());
         }
         view
     }
@@ -150,15 +139,9 @@ impl SharedOrder {
             return Ok(());
         };
         for (at, ((seat, is_own), given)) in self.seats.iter().zip(&request.tickets).enumerate() {
-            let known = self
-                .answers
-                .name(&self.record, seat.0, seat.1)
-                .unwrap_or_default();
+            let known = self.answers.name(&self.record, seat.0, seat.1).unwrap_or_default();
             if !is_own && given.get(&id).is_some_and(|name| name.trim() != known) {
-                let problem = Problem::new(
-                    Code::TICKET_PASSED_ON,
-                    "only its holder can change the name",
-                );
+                let problem = Problem::new(Code::TICKET_PASSED_ON, "only its holder can change the name");
                 return Err(problem.at(format!("tickets[{at}].{id}")));
             }
         }
@@ -168,10 +151,7 @@ impl SharedOrder {
     /// Applies a recipient's request, which has one entry for each of their tickets.
     fn apply(&mut self, request: AnswersRequest) -> Result<(), Problem> {
         if !request.order.is_empty() {
-            return Err(Problem::field(
-                "order",
-                "only the buyer answers for the order",
-            ));
+            return Err(Problem::field("order", "only the buyer answers for the order"));
         }
         let own = self.seats.iter().filter(|(_, is_own)| *is_own);
         let own: Vec<Seat> = own.map(|(seat, _)| *seat).collect();
@@ -182,11 +162,7 @@ impl SharedOrder {
         let before = self.answers.clone();
         for (at, (&seat, given)) in own.iter().zip(request.tickets).enumerate() {
             let field = format!("tickets[{at}]");
-            let mut answered = self
-                .answers
-                .of_seat(seat.0, seat.1)
-                .cloned()
-                .unwrap_or_default();
+            let mut answered = self.answers.of_seat(seat.0, seat.1).cloned().unwrap_or_default();
             for (id, answer) in given {
                 answer_question(
                     ticket_questions(&self.record, kind_of(&self.order, seat)),

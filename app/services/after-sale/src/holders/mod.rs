@@ -27,11 +27,7 @@ pub fn check_count(field: &str, count: usize) -> Result<(), Problem> {
 ///
 /// # Errors
 /// `TICKET_PASSED_ON` for a ticket that has been transferred to another holder.
-async fn own_tickets(
-    context: &Context,
-    caller: &Caller,
-    ids: &[String],
-) -> Result<Vec<VisibleTicket>, Problem> {
+async fn own_tickets(context: &Context, caller: &Caller, ids: &[String]) -> Result<Vec<VisibleTicket>, Problem> {
     check_count("ticket_ids", ids.len())?;
     let mut tickets: Vec<VisibleTicket> = Vec::with_capacity(ids.len());
     for (number, id) in ids.iter().enumerate() {

@@ -80,11 +80,7 @@ pub async fn list(context: &Context, caller: Caller) -> Result<OfferList, Proble
 }
 
 /// Offers tickets to another person, who gets a mail.
-pub async fn create(
-    context: &Context,
-    caller: Caller,
-    request: OfferRequest,
-) -> Result<(), Problem> {
+pub async fn create(context: &Context, caller: Caller, request: OfferRequest) -> Result<(), Problem> {
     let buyer = caller.require_buyer()?;
     let address = context
         .recipient(&request.email)
@@ -100,10 +96,7 @@ pub async fn create(
     }
     let tickets = own_tickets(context, &caller, &request.ticket_ids).await?;
     let record = context.event(tickets[0].event())?;
-    if tickets
-        .iter()
-        .any(|ticket| ticket.event() != record.plan.event)
-    {
+    if tickets.iter().any(|ticket| ticket.event() != record.plan.event) {
         return Err(Problem::field("ticket_ids", "tickets of one event"));
     }
     let mut until = context.backend.now().plus_ms(OFFER_MS);
@@ -111,16 +104,11 @@ pub async fn create(
         check_revision(ticket.revision(), TRANSFERRED_MAX)?;
         let area = record.plan.area(ticket.section_no());
         if area.is_some_and(|it| it.kind == AreaKind::Donation) {
-            return Err(Problem::field(
-                "ticket_ids",
-                "a donation cannot be transferred",
-            ));
+            return Err(Problem::field("ticket_ids", "a donation cannot be transferred"));
         }
         // An unused ticket for a later day can be transferred while the event runs.
         let last_day = record.details.days_of(ticket.section_no()).last();
-        let begins = last_day
-            .map(|it| it.starts_at)
-            .max(record.details.starts_at);
+        let begins = last_day.map(|it| it.starts_at).max(record.details.starts_at);
         until = until.min(begins.unwrap_or(until));
     }
     // The ledger applies the same limit, and the email has to state it.
@@ -134,10 +122,7 @@ pub async fn create(
     let mut offered = Vec::new();
     let mut refused = None;
     for ticket in &tickets {
-        let offer = TicketOffer {
-            to: recipient,
-            until,
-        };
+        let offer = TicketOffer { to: recipient, until };
         match create_offer(context, ticket.id(), buyer, Some(offer)).await {
             Ok(()) => offered.push(ticket.id()),
             Err(problem) => {
@@ -163,9 +148,7 @@ pub async fn create(
     context.propose_people(command).await?;
     // A recipient who has an account keeps its language.
     let language = contact(context, recipient).map_or(language, |_| context.language_of(recipient));
-    let found = tickets
-        .iter()
-        .map(|ticket| ticket_by_id(context, ticket.id()));
+    let found = tickets.iter().map(|ticket| ticket_by_id(context, ticket.id()));
     let found = found.collect::<Result<Vec<_>, _>>()?.into_iter().flatten();
     let facts = facts(&Places::of(context, &record)?, language, found);
     let link = OfferLink {
@@ -200,11 +183,7 @@ pub async fn create(
 }
 
 /// Ends offers: by the holder, or by the person to whom the tickets were offered.
-pub async fn withdraw(
-    context: &Context,
-    caller: Caller,
-    request: OfferedTickets,
-) -> Result<(), Problem> {
+pub async fn withdraw(context: &Context, caller: Caller, request: OfferedTickets) -> Result<(), Problem> {
     let buyer = caller.require_buyer()?;
     check_count("ticket_ids", request.ticket_ids.len())?;
     let mut tickets = Vec::with_capacity(request.ticket_ids.len());
@@ -232,11 +211,7 @@ pub async fn withdraw(
 /// Emails the other party of each transfer that `actor` has ended. `before` is the state of the tickets before that.
 ///
 /// A failure is only logged: the transfer has ended, so a repeated request would send nothing either.
-pub(super) async fn announce_end(
-    context: &Context,
-    actor: BuyerId,
-    before: &[(Ticket, Ownership)],
-) {
+pub(super) async fn announce_end(context: &Context, actor: BuyerId, before: &[(Ticket, Ownership)]) {
     let mut transfers: BTreeMap<_, Vec<Ticket>> = BTreeMap::new();
     for (ticket, own) in before {
         if let Some(offer) = own.offer {
@@ -265,11 +240,7 @@ async fn send_end(
         return Ok(());
     };
     let (language, record) = (context.language_of(reader), context.event(event)?);
-    let facts = facts(
-        &Places::of(context, &record)?,
-        language,
-        tickets.into_iter(),
-    );
+    let facts = facts(&Places::of(context, &record)?, language, tickets.into_iter());
     let from = contact(context, actor);
     let message = if actor == giver {
         offer_mail::cancelled(language, from.map(Contact::called).as_deref(), &facts)
@@ -281,11 +252,7 @@ async fn send_end(
 }
 
 /// Accepts tickets, all or none.
-pub async fn accept(
-    context: &Context,
-    caller: Caller,
-    request: AcceptRequest,
-) -> Result<(), Problem> {
+pub async fn accept(context: &Context, caller: Caller, request: AcceptRequest) -> Result<(), Problem> {
     let buyer = caller.require_buyer()?;
     check_count("tickets", request.tickets.len())?;
     let mut tickets: Vec<(Ticket, Answered)> = Vec::with_capacity(request.tickets.len());
@@ -314,16 +281,11 @@ pub async fn accept(
     }
     let mut by_shard: BTreeMap<ShardId, Vec<TicketId>> = BTreeMap::new();
     for (ticket, _) in &tickets {
-        by_shard
-            .entry(ticket.id.shard())
-            .or_default()
-            .push(ticket.id);
+        by_shard.entry(ticket.id.shard()).or_default().push(ticket.id);
     }
     for (ticket, _) in &tickets {
         let plan = &context.event(ticket.section.event)?.plan;
-        context
-            .link_mailbox(plan, &caller, ticket.id.shard())
-            .await?;
+        context.link_mailbox(plan, &caller, ticket.id.shard()).await?;
     }
     // Before the answers are stored, and because the tickets can belong to several events.
     for (shard, ids) in &by_shard {
@@ -372,9 +334,7 @@ async fn announce(context: &Context, buyer: BuyerId, received: &[Ticket]) -> Res
         };
         let recipient = contact(context, buyer).map_or(String::new(), |own| own.email);
         let (language, record) = (context.language_of(giver), context.event(event)?);
-        let own = received
-            .iter()
-            .filter(|ticket| offer_of(ticket) == (giver, event));
+        let own = received.iter().filter(|ticket| offer_of(ticket) == (giver, event));
         let facts = facts(&Places::of(context, &record)?, language, own.copied());
         let message = offer_mail::accepted(language, &recipient, &facts);
         let until = context.mail_expiry(OFFER_MS).await?;
@@ -387,12 +347,7 @@ fn place(places: &Places<'_>, language: Language, ticket: &Ticket) -> String {
     let section = ticket.section.section;
     match ticket.seat {
         Some(seat) => places.seat(section, seat).name(seat_words(language)),
-        None => translated(
-            places.record(),
-            language,
-            places.record().product_name(section),
-        )
-        .to_owned(),
+        None => translated(places.record(), language, places.record().product_name(section)).to_owned(),
     }
 }
 
@@ -418,11 +373,7 @@ async fn create_offer(
     offer: Option<TicketOffer>,
 ) -> Result<(), Problem> {
     let shard = ticket.shard();
-    let command = Command::OfferTicket {
-        ticket,
-        holder,
-        offer,
-    };
+    let command = Command::OfferTicket { ticket, holder, offer };
     let deadline = context.config.limits.deadline;
     let committed = context.backend.propose(shard, command, deadline).await?;
     committed.outcome.map(drop).map_err(rejections::problem)
@@ -443,19 +394,14 @@ pub async fn accept_offer(
 }
 
 /// Tickets that a person got from others or is offered, in all shards.
-pub(crate) fn handed_to(
-    context: &Context,
-    person: BuyerId,
-) -> Result<Vec<(Ticket, Ownership)>, Problem> {
+pub(crate) fn handed_to(context: &Context, person: BuyerId) -> Result<Vec<(Ticket, Ownership)>, Problem> {
     let mut found = Vec::new();
     for shard in context.router()?.shards() {
         let now = context.backend.now();
         found.extend(context.read(shard, |ledger, _| {
             let all = ledger.tickets().handed_to(person);
             let valid = all.filter(|(ticket, _)| ticket.state == TicketState::Valid);
-            valid
-                .map(|(ticket, own)| (ticket, own.at(now)))
-                .collect::<Vec<_>>()
+            valid.map(|(ticket, own)| (ticket, own.at(now))).collect::<Vec<_>>()
         })?);
     }
     Ok(found)
@@ -467,10 +413,7 @@ fn ticket_by_id(context: &Context, id: TicketId) -> Result<Option<Ticket>, Probl
 }
 
 /// The same with everything that was acknowledged before.
-pub(super) async fn known_ticket(
-    context: &Context,
-    id: TicketId,
-) -> Result<Option<(Ticket, Ownership)>, Problem> {
+pub(super) async fn known_ticket(context: &Context, id: TicketId) -> Result<Option<(Ticket, Ownership)>, Problem> {
     let shard = id.shard();
     if !context.has_shard(shard).await? {
         return Ok(None);

@@ -25,12 +25,7 @@ pub(crate) fn check_revision(revision: u16, max: u16) -> Result<(), Problem> {
 }
 
 /// Gives a ticket a new code, for its holder (up to revision 20) or the box office (up to 200).
-pub async fn renew(
-    context: &Context,
-    caller: Caller,
-    id: &str,
-    request: RenewRequest,
-) -> Result<TicketView, Problem> {
+pub async fn renew(context: &Context, caller: Caller, id: &str, request: RenewRequest) -> Result<TicketView, Problem> {
     let ticket = show::find(context, &caller, id).await?;
     ticket.check_holder()?;
     let max = match caller.role {

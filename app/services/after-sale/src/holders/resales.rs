@@ -20,11 +20,7 @@ use sale::outflows::{self, Cleared, Outflow};
 use super::own_tickets;
 
 /// Puts tickets on sale.
-pub async fn create(
-    context: &Context,
-    caller: Caller,
-    request: ResaleRequest,
-) -> Result<(), Problem> {
+pub async fn create(context: &Context, caller: Caller, request: ResaleRequest) -> Result<(), Problem> {
     let buyer = caller.require_buyer()?;
     let tickets = own_tickets(context, &caller, &request.ticket_ids).await?;
     let event = tickets[0].event();
@@ -42,9 +38,7 @@ pub async fn create(
         let detail = "resale tickets are paid online, and the shop has no payment provider";
         return Err(Problem::new(Code::RETURNS_ENDED, detail));
     }
-    let mut areas = tickets
-        .iter()
-        .filter_map(|it| record.plan.area(it.section_no()));
+    let mut areas = tickets.iter().filter_map(|it| record.plan.area(it.section_no()));
     if areas.any(|it| !it.allows_resale()) {
         let detail = "this ticket cannot be resold. Return this ticket instead";
         return Err(Problem::new(Code::RETURNS_ENDED, detail).at("ticket_ids"));
@@ -66,9 +60,7 @@ pub async fn create(
     let until = end_of_resale(&record.details, context.backend.now());
     let (resale, mut listings) = (Resale { until, kept_share }, Vec::new());
     for order in orders {
-        let new = tickets
-            .iter()
-            .filter(|it| it.order() == order && !it.is_on_sale());
+        let new = tickets.iter().filter(|it| it.order() == order && !it.is_on_sale());
         let new = Vec::from_iter(new.map(|it| it.id()));
         listings.extend(outflows::check_listings(context, order, &new, buyer, resale).await?);
     }
@@ -87,19 +79,12 @@ pub async fn create(
 }
 
 /// Takes tickets off the sale.
-pub async fn withdraw(
-    context: &Context,
-    caller: Caller,
-    request: ResoldTickets,
-) -> Result<(), Problem> {
+pub async fn withdraw(context: &Context, caller: Caller, request: ResoldTickets) -> Result<(), Problem> {
     let buyer = caller.require_buyer()?;
     let tickets = own_tickets(context, &caller, &request.ticket_ids).await?;
     let ids: Vec<TicketId> = tickets.iter().map(|ticket| ticket.id()).collect();
     for shard in ids.iter().map(|id| id.shard()).collect::<BTreeSet<_>>() {
-        context
-            .backend
-            .catch_up(shard, context.config.limits.deadline)
-            .await?;
+        context.backend.catch_up(shard, context.config.limits.deadline).await?;
         if let Some(ticket) = context.read(shard, |ledger, _| ledger.first_being_bought(&ids))? {
             return Err(being_bought(context, &ticket)?);
         }
@@ -131,9 +116,7 @@ pub async fn reschedule_resales(context: &Context, event: EventId) -> Result<(),
         })?;
     }
     for ticket in listed {
-        let own = context.read(ticket.id.shard(), |ledger, _| {
-            ledger.tickets().ownership(ticket.id)
-        })?;
+        let own = context.read(ticket.id.shard(), |ledger, _| ledger.tickets().ownership(ticket.id))?;
         let Some(known) = own.resale.filter(|known| known.until != until) else {
             continue;
         };
@@ -166,11 +149,7 @@ pub(super) async fn resell(
     holder: BuyerId,
     resale: Option<Resale>,
 ) -> Result<(), Problem> {
-    let change = Outflow::Listing {
-        ticket,
-        holder,
-        resale,
-    };
+    let change = Outflow::Listing { ticket, holder, resale };
     commit(context, ticket, outflows::exempt(change)).await
 }
 

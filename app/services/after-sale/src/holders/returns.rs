@@ -18,11 +18,7 @@ use super::own_tickets;
 use super::resales::resell;
 
 /// Returns tickets, and begins the refund to the payment of their order.
-pub async fn create(
-    context: &Context,
-    caller: Caller,
-    request: ReturnRequest,
-) -> Result<OrderStatusAnswer, Problem> {
+pub async fn create(context: &Context, caller: Caller, request: ReturnRequest) -> Result<OrderStatusAnswer, Problem> {
     let buyer = caller.require_buyer()?;
     let tickets = own_tickets(context, &caller, &request.ticket_ids).await?;
     let order = tickets[0].order();

@@ -46,9 +46,8 @@ impl AccountScan {
     /// # Errors
     /// A shard is being repaired, and cannot record what the lists have.
     pub(super) fn begin(context: &Context) -> Result<Self, Problem> {
-        let (restores, is_repairing) = read_catalogue(&*context.backend, |it| {
-            (it.restores().len(), it.repairs().is_running)
-        });
+        let (restores, is_repairing) =
+            read_catalogue(&*context.backend, |it| (it.restores().len(), it.repairs().is_running));
         if is_repairing {
             return Err(Problem::new(Code::NOT_READY, "a shard is being repaired"));
         }
@@ -68,11 +67,7 @@ impl AccountScan {
             Ok(Some(pause)) => self.pause = Some(self.pause.map_or(pause, |it| it.min(pause))),
             Err(problem) if self.failure.is_none() => self.failure = Some(problem),
             Err(problem) => {
-                tracing::warn!(
-                    account = account.name,
-                    ?problem,
-                    "a further account is not reconciled"
-                );
+                tracing::warn!(account = account.name, ?problem, "a further account is not reconciled");
             }
         }
     }
@@ -82,10 +77,7 @@ impl AccountScan {
     }
 
     /// Allows the refunds of the finished accounts, and returns what the others wait for.
-    pub(super) async fn record_accounts(
-        self,
-        context: &Context,
-    ) -> Result<Option<Duration>, Problem> {
+    pub(super) async fn record_accounts(self, context: &Context) -> Result<Option<Duration>, Problem> {
         for name in &self.finished {
             let about = about_reconciled_account(name, self.restores);
             let entry = super::own_entry(context, RECONCILE_ACCOUNT_ACTION, about);

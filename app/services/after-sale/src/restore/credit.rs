@@ -22,10 +22,7 @@ pub(super) type Surpluses = BTreeMap<Account, i128>;
 ///
 /// # Errors
 /// The file of an archived event with credit cannot be read.
-pub(super) async fn surpluses(
-    context: &Context,
-    ledgers: Vec<Ledger>,
-) -> Result<Surpluses, Problem> {
+pub(super) async fn surpluses(context: &Context, ledgers: Vec<Ledger>) -> Result<Surpluses, Problem> {
     let ledgers = Arc::new(ledgers);
     let live = ledgers.clone();
     let mut sums = calculate(move || Ok(live_sums(&live))).await?;

@@ -24,10 +24,7 @@ pub struct OpenDecision {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Question {
     /// A part of the payment of `paid` was refunded after the backup. Which of these valid tickets was it for?
-    WhichTickets {
-        paid: Money,
-        tickets: Vec<TicketChoice>,
-    },
+    WhichTickets { paid: Money, tickets: Vec<TicketChoice> },
     /// A refund was open at the backup, and the provider has not made it. Has the buyer got the money in another way?
     PaidOtherwise,
 }
@@ -55,11 +52,7 @@ pub enum Decision {
 /// Suspends the orders of an account that need a decision, after its payments have been read. Each question is asked once.
 pub(super) async fn ask(context: &Context, account: &Account) -> Result<(), Problem> {
     let name = account.name.clone();
-    for report in scan_shards(context, move |context, ledger| {
-        questions(context, ledger, &name)
-    })
-    .await?
-    {
+    for report in scan_shards(context, move |context, ledger| questions(context, ledger, &name)).await? {
         let (order, command) = (report.order, Command::RecordSuspension(Box::new(report)));
         record(context, order, command).await?;
     }
@@ -70,22 +63,14 @@ fn questions(context: &Context, ledger: &Ledger, account: &str) -> Vec<RecordSus
     let (shard, cut) = (ledger.shard(), cut_of(context, ledger.shard()));
     // A repair leaves the other shards as they are.
     let has_lost_entries = read_catalogue(&*context.backend, |it| {
-        it.is_closed()
-            || it
-                .restores()
-                .last()
-                .is_some_and(|it| it.precedes(shard, u32::MAX))
+        it.is_closed() || it.restores().last().is_some_and(|it| it.precedes(shard, u32::MAX))
     });
     // The money of a renamed account is listed under its new name.
     let is_own = |name: &str| name == account || context.accounts.get(name).is_none();
     let mut reports = Vec::new();
     for order in ledger.orders().into_iter().filter(|_| has_lost_entries) {
-        if ledger
-            .online_payment(order.id)
-            .is_some_and(|it| is_own(it.account()))
-        {
-            let report =
-                |it: Doubt| it.report(order.id, ledger.amount_in_doubt(order.id, it, cut), cut);
+        if ledger.online_payment(order.id).is_some_and(|it| is_own(it.account())) {
+            let report = |it: Doubt| it.report(order.id, ledger.amount_in_doubt(order.id, it, cut), cut);
             reports.extend(Doubt::ALL.map(report).into_iter().filter(|it| it.is_open));
         }
     }
@@ -95,9 +80,7 @@ fn questions(context: &Context, ledger: &Ledger, account: &str) -> Vec<RecordSus
 /// The open questions of a shard, each with its cut.
 fn open_doubts(ledger: &Ledger) -> Vec<(OrderId, Doubt, Timestamp)> {
     let open = ledger.open_suspensions().filter_map(|(order, suspension)| {
-        let doubt = Doubt::ALL
-            .into_iter()
-            .find(|it| it.id() == suspension.id.as_str())?;
+        let doubt = Doubt::ALL.into_iter().find(|it| it.id() == suspension.id.as_str())?;
         Some((order, doubt, ledger.open_doubt(order, doubt)?))
     });
     open.collect()
@@ -201,12 +184,7 @@ pub async fn decide(context: &Context, order: OrderId, decision: Decision) -> Re
         }
     };
     let (home, deadline) = (order.home(), context.config.limits.deadline);
-    match context
-        .backend
-        .propose(home, command, deadline)
-        .await?
-        .outcome
-    {
+    match context.backend.propose(home, command, deadline).await?.outcome {
         Ok(_) => Ok(context.backend.catch_up(home, deadline).await?),
         Err(Rejection::OrderInvalid) => Err(not_valid()),
         Err(Rejection::PaymentStale) => {

@@ -80,10 +80,7 @@ pub(super) async fn reconcile(
 /// Notes the time for later leaders.
 async fn begin_waiting(context: &Context) -> Result<Timestamp, Problem> {
     let now = context.backend.now();
-    let about = format!(
-        "refunds wait for the settlement report of {}",
-        text::time(now)
-    );
+    let about = format!("refunds wait for the settlement report of {}", text::time(now));
     let entry = own_entry(context, AWAIT_REPORT_ACTION, about);
     context.add_audit_entry(entry).await?;
     Ok(now)
@@ -115,28 +112,17 @@ impl Returned {
     fn is_return_stuck(&self, ledger: &Ledger) -> bool {
         use AttemptState::{Cancelling, RefundAccepted, RefundFailed, Refunding};
         let (order, reference) = (self.order, &self.payment.reference);
-        let numbers = PaymentKind::Checkout
-            .numbers()
-            .chain(PaymentKind::Unclaimed.numbers());
-        let is_returning = numbers
-            .filter_map(|it| ledger.attempt(order, it))
-            .any(|it| {
-                it.reference.is_same_payment(reference)
-                    && matches!(
-                        it.state,
-                        Cancelling | Refunding | RefundAccepted | RefundFailed
-                    )
-            });
+        let numbers = PaymentKind::Checkout.numbers().chain(PaymentKind::Unclaimed.numbers());
+        let is_returning = numbers.filter_map(|it| ledger.attempt(order, it)).any(|it| {
+            it.reference.is_same_payment(reference)
+                && matches!(it.state, Cancelling | Refunding | RefundAccepted | RefundFailed)
+        });
         is_returning && !self.is_whole() && !ledger.was_paid_with(order, reference)
     }
 
     /// Records the capture like its webhook. The ledger returns money that no order accounts for, but only a whole payment, so the rest of
     /// a partly returned one is refunded here. Returns `false` if the return has to wait until the shop has resumed.
-    pub(super) async fn return_if_lost(
-        &self,
-        context: &Context,
-        account: &Account,
-    ) -> Result<bool, Problem> {
+    pub(super) async fn return_if_lost(&self, context: &Context, account: &Account) -> Result<bool, Problem> {
         let (home, deadline) = (self.order.home(), context.config.limits.deadline);
         let archive = context.for_order(self.order).await?;
         let located = archive.as_ref().unwrap_or(context);
@@ -158,12 +144,7 @@ impl Returned {
 
     async fn refund_rest(&self, context: &Context, account: &Account) -> Result<(), Problem> {
         let (payment, name) = (&self.payment, self.attempt);
-        let key = payment_key(
-            &context.config.cluster,
-            self.order,
-            PaymentStep::Refund,
-            name,
-        );
+        let key = payment_key(&context.config.cluster, self.order, PaymentStep::Refund, name);
         let call = PaymentCall {
             key: format!("{key}.r{:x}", payment.refunded.0),
             order: payment.order.clone(),

@@ -35,19 +35,13 @@ impl Failure<'_> {
 
     fn may_be_repeated(&self) -> bool {
         let age_ms = self.now.since_ms(self.listed.at.plus_ms(TIME_ZONE_MS_MAX));
-        !self.listed.is_final
-            && self.listed.repeated_at.is_none()
-            && u128::from(age_ms) < REPETITION_PERIOD.as_millis()
+        !self.listed.is_final && self.listed.repeated_at.is_none() && u128::from(age_ms) < REPETITION_PERIOD.as_millis()
     }
 
     /// Whether the report has a repetition, and the ledger has no later failure.
     fn is_repeated(&self) -> bool {
-        let latest = self
-            .listed
-            .repeated_at
-            .map(|it| it.plus_ms(TIME_ZONE_MS_MAX));
-        !self.is_returned
-            && latest.is_some_and(|at| self.suspension.is_none_or(|it| it.reported_at <= at))
+        let latest = self.listed.repeated_at.map(|it| it.plus_ms(TIME_ZONE_MS_MAX));
+        !self.is_returned && latest.is_some_and(|at| self.suspension.is_none_or(|it| it.reported_at <= at))
     }
 
     /// Whether a refund has failed for good. A suspension that has ended since then may stand for a repetition that no report has yet.
@@ -138,9 +132,7 @@ impl Returned {
     pub(super) fn skips_bounce(&self, ledger: &Ledger, now: Timestamp) -> bool {
         self.failures(ledger, now).iter().any(|it| {
             it.listed.cause == SuspensionCause::CaptureFailed
-                && (it.is_posted
-                    || it.may_be_repeated()
-                    || it.suspension.is_some_and(|it| it.is_open))
+                && (it.is_posted || it.may_be_repeated() || it.suspension.is_some_and(|it| it.is_open))
         })
     }
 }

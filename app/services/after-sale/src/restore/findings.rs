@@ -29,10 +29,9 @@ pub(super) fn describe(context: &Context, finding: &Finding) -> Option<repairs::
             "paused: {}, because a lost order was paid and its seats are unknown",
             event(id)
         ),
-        Finding::LostPayment {
-            order: id,
-            reference,
-        } => format!("returned: payment {reference} of the lost {}", order(id)),
+        Finding::LostPayment { order: id, reference } => {
+            format!("returned: payment {reference} of the lost {}", order(id))
+        }
         Finding::Cancelled { order: id } => format!(
             "cancelled: {} and its payment, because it no longer has its seats",
             order(id)
@@ -59,20 +58,13 @@ pub(super) fn describe(context: &Context, finding: &Finding) -> Option<repairs::
         Finding::Credit { account, surplus } => format!(
             "check: the credit of buyer {} differs from their orders by {}",
             text::id(account.buyer.0),
-            signed_price(
-                Language::EN,
-                *surplus,
-                &String::from_utf8_lossy(&account.currency)
-            )
+            signed_price(Language::EN, *surplus, &String::from_utf8_lossy(&account.currency))
         ),
         Finding::PartlyArchived { event: id } => {
             if read_catalogue(&*context.backend, |it| it.is_deleted(*id)) {
                 return None;
             }
-            format!(
-                "check: {} is archived in some of its shards only",
-                event(id)
-            )
+            format!("check: {} is archived in some of its shards only", event(id))
         }
     };
     Some(repairs::Finding {
@@ -85,11 +77,7 @@ fn seat_names(context: &Context, key: SectionKey, seats: &LegSeats) -> String {
     let record = context.backend.event(key.event);
     match seats {
         LegSeats::Numbered(seats) => {
-            let name = |seat| {
-                record
-                    .as_ref()
-                    .and_then(|it| seat_id(it, key.section, seat))
-            };
+            let name = |seat| record.as_ref().and_then(|it| seat_id(it, key.section, seat));
             let names: Vec<String> = seats.as_slice().iter().copied().filter_map(name).collect();
             format!("seats {}", names.join(", "))
         }

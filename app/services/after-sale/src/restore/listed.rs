@@ -82,8 +82,7 @@ async fn list_page<T, F: Future<Output = Result<T, String>>>(
             Ok(page) => return Ok(page),
             Err(why) if tries == PAGE_TRIES_MAX => {
                 let name = &account.name;
-                let detail =
-                    format!("the provider does not list its payments (account {name}): {why}");
+                let detail = format!("the provider does not list its payments (account {name}): {why}");
                 return Err(Problem::new(Code::NOT_READY, detail));
             }
             Err(why) => tracing::debug!(why, "a page of the provider's list is requested again"),
@@ -109,16 +108,11 @@ impl Returned {
                 .was_paid_with(self.order, &listed_as)
                 .then(|| known.reference.clone())
         })?;
-        let Some(reference) = known.filter(|it| context.accounts.get(it.account()).is_none())
-        else {
+        let Some(reference) = known.filter(|it| context.accounts.get(it.account()).is_none()) else {
             return Ok(None);
         };
         let mut payment = self.payment.clone();
-        for bounce in payment
-            .disputes
-            .iter_mut()
-            .filter(|it| listed_as == it.id.as_str())
-        {
+        for bounce in payment.disputes.iter_mut().filter(|it| listed_as == it.id.as_str()) {
             bounce.id = reference.to_string();
         }
         payment.reference = reference;
@@ -141,9 +135,7 @@ impl Returned {
     }
 
     pub(super) fn has_returned(&self) -> bool {
-        self.payment.refunded.is_positive()
-            || !self.payment.disputes.is_empty()
-            || !self.listed_failures().is_empty()
+        self.payment.refunded.is_positive() || !self.payment.disputes.is_empty() || !self.listed_failures().is_empty()
     }
 
     /// Whether the ledger lacks one of the listed disputes, or its present status.
@@ -165,9 +157,8 @@ impl Returned {
     /// Whether a buyer's attempt has this payment or can still get it, under whichever account name.
     pub(super) fn belongs_to_attempt(&self, ledger: &Ledger) -> bool {
         let named = ledger.attempt(self.order, self.attempt.number);
-        let may_get_it = named.is_some_and(|it| {
-            it.awaits_payment_id() && it.opened_s.seconds() == self.attempt.opened_s
-        });
+        let may_get_it =
+            named.is_some_and(|it| it.awaits_payment_id() && it.opened_s.seconds() == self.attempt.opened_s);
         may_get_it
             || ledger
                 .attempt_with_payment(self.order, &self.payment.reference)
@@ -175,11 +166,7 @@ impl Returned {
     }
 
     /// Records a successful step like its webhook. The ledger ignores a payment that it has under another account name.
-    pub(super) async fn record_success(
-        &self,
-        context: &Context,
-        step: PaymentStep,
-    ) -> Result<(), Problem> {
+    pub(super) async fn record_success(&self, context: &Context, step: PaymentStep) -> Result<(), Problem> {
         let notice = ResultNotice {
             order: self.payment.order.clone(),
             key: self.payment.key.clone(),

@@ -16,10 +16,7 @@ impl Returned {
         if payment.disputes.is_empty() {
             return Ok(Vec::new());
         }
-        context
-            .backend
-            .catch_up(home, context.config.limits.deadline)
-            .await?;
+        context.backend.catch_up(home, context.config.limits.deadline).await?;
         let now = context.backend.now();
         context.read(home, |ledger, _| {
             let mut recorded = ledger.disputes_of(self.order).to_vec();
@@ -47,19 +44,14 @@ impl Returned {
             dispute: listed.clone(),
         };
         let current = current_dispute(context, &notice, Some(known)).await;
-        let current = current.map_err(|why| {
-            Problem::new(Code::NOT_READY, format!("a dispute cannot be read: {why}"))
-        })?;
+        let current =
+            current.map_err(|why| Problem::new(Code::NOT_READY, format!("a dispute cannot be read: {why}")))?;
         // The id of a bounce contains the account's name.
         let id = listed.id.clone();
         Ok(Dispute { id, ..current })
     }
 
-    pub(super) async fn record_disputes(
-        &self,
-        context: &Context,
-        disputes: &[&Dispute],
-    ) -> Result<(), Problem> {
+    pub(super) async fn record_disputes(&self, context: &Context, disputes: &[&Dispute]) -> Result<(), Problem> {
         for &listed in disputes {
             let known = recorded_dispute(context, self.order, &listed.id).await?;
             if known.as_ref().is_some_and(|it| listed.is_recorded_as(it)) {
@@ -67,16 +59,12 @@ impl Returned {
             }
             // A notice of the provider may have recorded a newer status since the list was read.
             let (dispute, reports) = match known {
-                Some(known) => (
-                    self.current_dispute(context, listed, &known).await?,
-                    known.reports,
-                ),
+                Some(known) => (self.current_dispute(context, listed, &known).await?, known.reports),
                 None => (listed.clone(), 0),
             };
             let opened_s = Some(self.attempt.opened_s);
             let carried = carried_money(context, self.order, Loss::Dispute).await?;
-            let command =
-                dispute.command(self.order, self.attempt.number, opened_s, reports, carried);
+            let command = dispute.command(self.order, self.attempt.number, opened_s, reports, carried);
             record(context, self.order, command).await?;
         }
         Ok(())

@@ -12,10 +12,7 @@ use payments::Account;
 use sha2::{Digest, Sha256};
 
 use super::decisions::{OpenDecision, open_decisions};
-use super::{
-    PAYMENT_AGE_MS_MAX, Returned, accounts, cut_of, is_closed, list_payments, paused_sales,
-    ticket_names,
-};
+use super::{PAYMENT_AGE_MS_MAX, Returned, accounts, cut_of, is_closed, list_payments, paused_sales, ticket_names};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Losses {
@@ -107,10 +104,7 @@ impl Losses {
 
     /// A number that changes with [`Self::lost_payments`], for [`Resume::seen`](super::Resume::seen).
     pub fn fingerprint(&self) -> u64 {
-        let mut lost: Vec<_> = self
-            .lost_payments()
-            .map(|it| (it.order, it.amount))
-            .collect();
+        let mut lost: Vec<_> = self.lost_payments().map(|it| (it.order, it.amount)).collect();
         lost.sort_unstable();
         let mut hash = Sha256::new();
         for (order, amount) in lost {
@@ -137,19 +131,12 @@ pub(super) struct Survey {
 }
 
 /// As [`losses()`]. `read` has the results of the accounts that the caller has just read, by name.
-pub(super) async fn survey(
-    context: &Context,
-    read: &BTreeMap<String, Result<(), Problem>>,
-) -> Result<Survey, Problem> {
+pub(super) async fn survey(context: &Context, read: &BTreeMap<String, Result<(), Problem>>) -> Result<Survey, Problem> {
     super::check_accounts_exist(context).await?;
     let cuts = context.router()?.shards().map(|it| cut_of(context, it));
     let mut losses = Losses {
         backup_at: cuts.max().unwrap_or_default(),
-        restored_at: context
-            .config
-            .old_shop
-            .as_ref()
-            .and_then(|it| it.restored_at()),
+        restored_at: context.config.old_shop.as_ref().and_then(|it| it.restored_at()),
         ..Losses::default()
     };
     let mut listed = Vec::new();
@@ -165,10 +152,7 @@ pub(super) async fn survey(
     for returned in listed {
         let archive = context.for_order(returned.order).await?;
         let located = archive.as_ref().unwrap_or(context);
-        let (at, is_current) = (
-            returned.payment.created_at,
-            returned.payment.settlement.is_none(),
-        );
+        let (at, is_current) = (returned.payment.created_at, returned.payment.settlement.is_none());
         let is_lost = returned.is_recent(recent) && returned.is_lost(located)?;
         // A closed shop begins no payment itself.
         if is_current && (is_lost || is_closed && at > losses.backup_at) {
@@ -177,9 +161,7 @@ pub(super) async fn survey(
         if is_lost {
             let email = returned.lost_buyer(located)?.map(|it| it.profile.email);
             let kind = LossKind::LostPayment { email };
-            losses
-                .items
-                .push(returned.loss(at, returned.amount_kept(), kind));
+            losses.items.push(returned.loss(at, returned.amount_kept(), kind));
             lost.push(returned);
         } else if is_closed && is_current {
             losses.items.extend(returned.differences(located)?);
@@ -298,22 +280,13 @@ impl Returned {
                 items.push(self.loss(payment.created_at, payment.amount, kind));
             }
             let recorded = ledger.reported_refunds(self.order);
-            let refund = LossKind::Refund {
-                tickets: Vec::new(),
-            };
+            let refund = LossKind::Refund { tickets: Vec::new() };
             let is_disputed = self.has_new_dispute(ledger);
             let unrecorded = [
                 (payment.refunded.saturating_sub(recorded), refund),
+                (recorded.saturating_sub(payment.refunded), LossKind::FailedRefund),
                 (
-                    recorded.saturating_sub(payment.refunded),
-                    LossKind::FailedRefund,
-                ),
-                (
-                    if is_disputed {
-                        payment.disputed
-                    } else {
-                        Money::ZERO
-                    },
+                    if is_disputed { payment.disputed } else { Money::ZERO },
                     LossKind::Chargeback,
                 ),
             ];
@@ -357,9 +330,7 @@ fn recorded_since_cut(context: &Context, ledger: &Ledger) -> Vec<Loss> {
                     at.map(|at| recovered.remove(at))
                 }
             };
-            let places = claim
-                .and_then(|it| it.rare.refund())
-                .map(|it| it.claim.places);
+            let places = claim.and_then(|it| it.rare.refund()).map(|it| it.claim.places);
             let names = (0..).zip(ticket_names::by_place(context, order));
             let named = names.filter(|(place, _)| places.is_some_and(|it| it.contains(*place)));
             let kind = match refund.status {

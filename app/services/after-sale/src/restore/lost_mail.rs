@@ -45,15 +45,9 @@ impl Returned {
     }
 
     /// Tells the buyer that the order is lost, and that `amount` goes back.
-    pub(super) async fn inform_buyer(
-        &self,
-        context: &Context,
-        amount: Money,
-    ) -> Result<(), Problem> {
+    pub(super) async fn inform_buyer(&self, context: &Context, amount: Money) -> Result<(), Problem> {
         let buyer = self.lost_buyer(context)?;
-        let Some(LostBuyer { id, profile, event }) =
-            buyer.filter(|_| context.config.shop.sends_mail)
-        else {
+        let Some(LostBuyer { id, profile, event }) = buyer.filter(|_| context.config.shop.sends_mail) else {
             return Ok(());
         };
         let (language, order) = (profile.language, order_name(self.order));
@@ -74,10 +68,7 @@ impl Returned {
             let mail = seal_email(context, &record, language, profile.email, &email);
             return queue_mail(context, record.plan.event, id, mail, until).await;
         }
-        let email = email(
-            fill(t.subject, &[&order]),
-            fill(t.without_event, &[&order, &amount]),
-        );
+        let email = email(fill(t.subject, &[&order]), fill(t.without_event, &[&order, &amount]));
         let message = Letterhead::new(context, None, language).message(profile.email, &email);
         let command = PeopleCommand::SendMail {
             person: id,
@@ -86,8 +77,6 @@ impl Returned {
         };
         let outcome = context.propose_for(None, None, command).await?;
         let now = context.backend.now();
-        outcome
-            .map(drop)
-            .map_err(|why| rejections::people(why, now))
+        outcome.map(drop).map_err(|why| rejections::people(why, now))
     }
 }

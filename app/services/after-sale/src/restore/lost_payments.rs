@@ -29,8 +29,7 @@ impl Returned {
             let numbers = PaymentKind::Unclaimed.numbers();
             let mut returns = numbers.filter_map(|number| ledger.attempt(self.order, number));
             let is_handled = returns.any(|it| {
-                it.reference.is_same_payment(&self.payment.reference)
-                    && untold_after.is_none_or(|cut| it.since <= cut)
+                it.reference.is_same_payment(&self.payment.reference) && untold_after.is_none_or(|cut| it.since <= cut)
             });
             self.amount_kept().is_positive() && !self.belongs_to_attempt(ledger) && !is_handled
         })

@@ -36,9 +36,7 @@ use catalogue::{Actor, AuditEntry, Catalogue, CatalogueCommand};
 use ledger::{Command, Ledger, OrderId, Rejection, ShardId, Timestamp};
 
 use accounts::{AccountScan, is_current};
-pub use decisions::{
-    Decision, OpenDecision, Question, TicketChoice, decide, decisions_of, open_decisions,
-};
+pub use decisions::{Decision, OpenDecision, Question, TicketChoice, decide, decisions_of, open_decisions};
 pub use delayed_lists::ReportWait;
 use listed::{Returned, list_payments};
 pub use losses::{Loss, LossKind, Losses, UnreadAccount, UnreadCause, losses};
@@ -54,10 +52,7 @@ const PAYMENT_AGE_MS_MAX: u64 = 3_600_000;
 ///
 /// # Errors
 /// A provider or a group has not answered. The call has to be repeated.
-pub async fn reconcile(
-    context: &Context,
-    wait: &mut ReportWait,
-) -> Result<Option<Duration>, Problem> {
+pub async fn reconcile(context: &Context, wait: &mut ReportWait) -> Result<Option<Duration>, Problem> {
     // Newer records can evict the one in the audit log.
     wait.since = read_catalogue(&*context.backend, Catalogue::awaits_report_since).or(wait.since);
     check_accounts_exist(context).await?;
@@ -137,11 +132,7 @@ fn own_entry(context: &Context, action: &str, about: String) -> AuditEntry {
     }
 }
 
-async fn change_catalogue(
-    context: &Context,
-    entry: AuditEntry,
-    command: CatalogueCommand,
-) -> Result<(), Problem> {
+async fn change_catalogue(context: &Context, entry: AuditEntry, command: CatalogueCommand) -> Result<(), Problem> {
     let deadline = context.config.limits.deadline;
     let committed = context.backend.propose_catalogue(entry, command, deadline);
     let outcome = committed.await?.outcome;

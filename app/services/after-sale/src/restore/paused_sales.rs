@@ -44,9 +44,7 @@ pub(super) async fn pause_cancelled(context: &Context) -> Result<(), Problem> {
     let events = cancelled_events(context).await?.into_iter();
     for record in events.filter_map(|it| context.backend.event(it)) {
         let about = about(context, &record, CANCELLED);
-        if record.plan.rules.sale != Sale::Closed
-            && context.backend.audit_records(&about).is_empty()
-        {
+        if record.plan.rules.sale != Sale::Closed && context.backend.audit_records(&about).is_empty() {
             set_sale(context, &record, Sale::Paused, about).await?;
         }
     }
@@ -58,16 +56,8 @@ pub(super) async fn pause_unread(context: &Context) -> Result<(), Problem> {
     let now = context.backend.now();
     for record in context.backend.events() {
         let rules = &record.plan.rules;
-        if sale_state::state(rules, now) == "open"
-            || rules.sale == Sale::Scheduled && now < rules.phases_until()
-        {
-            set_sale(
-                context,
-                &record,
-                Sale::Paused,
-                about(context, &record, UNREAD),
-            )
-            .await?;
+        if sale_state::state(rules, now) == "open" || rules.sale == Sale::Scheduled && now < rules.phases_until() {
+            set_sale(context, &record, Sale::Paused, about(context, &record, UNREAD)).await?;
         }
     }
     Ok(())
@@ -82,9 +72,7 @@ pub(super) async fn end_unread(context: &Context) -> Result<(), Problem> {
             continue;
         }
         let records = context.backend.audit_records(&id);
-        let last = records
-            .iter()
-            .rfind(|it| it.entry.action.starts_with("sale."));
+        let last = records.iter().rfind(|it| it.entry.action.starts_with("sale."));
         if last.is_some_and(|it| it.entry.about == about(context, &record, UNREAD)) {
             set_sale(context, &record, rules.unpaused_sale(now), id).await?;
         }
@@ -98,12 +86,7 @@ fn about(context: &Context, record: &EventRecord, reason: &str) -> String {
 }
 
 /// A concurrent change of the event is an error, after which the caller repeats its step.
-async fn set_sale(
-    context: &Context,
-    record: &EventRecord,
-    sale: Sale,
-    about: String,
-) -> Result<(), Problem> {
+async fn set_sale(context: &Context, record: &EventRecord, sale: Sale, about: String) -> Result<(), Problem> {
     let (event, expected) = (record.plan.event, record.plan.version);
     let mut rules = Box::new(record.plan.rules.clone());
     rules.set_sale(sale, context.backend.now());
@@ -111,11 +94,7 @@ async fn set_sale(
         Sale::Paused => PAUSE_ACTION,
         _ => RESUME_ACTION,
     };
-    let command = CatalogueCommand::ChangeRules {
-        event,
-        expected,
-        rules,
-    };
+    let command = CatalogueCommand::ChangeRules { event, expected, rules };
     change_catalogue(context, own_entry(context, action, about), command).await?;
     base::events::wait_until_installed(context, event, expected + 1).await;
     Ok(())

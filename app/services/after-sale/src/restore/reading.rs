@@ -96,10 +96,7 @@ async fn complete_sales(context: &Context, listed: &[&Returned]) -> Result<(), P
 }
 
 /// Records the refunds and chargebacks of these payments. Returns how many of them had refunds that the ledgers lacked.
-pub(super) async fn record_all(
-    context: &Context,
-    listed: Vec<&Returned>,
-) -> Result<usize, Problem> {
+pub(super) async fn record_all(context: &Context, listed: Vec<&Returned>) -> Result<usize, Problem> {
     // The sale of a resale ticket makes the seller's claim, which a listed refund may have paid.
     complete_sales(context, &listed).await?;
     let drops_before = drops(context).await?;
@@ -120,9 +117,7 @@ pub(super) async fn record_all(
 async fn drops(context: &Context) -> Result<u64, Problem> {
     super::catch_up(context).await?;
     let shards = context.router()?.shards();
-    shards
-        .map(|it| context.read(it, |ledger, _| ledger.drops()))
-        .sum()
+    shards.map(|it| context.read(it, |ledger, _| ledger.drops())).sum()
 }
 
 impl Returned {

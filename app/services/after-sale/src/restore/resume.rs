@@ -11,9 +11,7 @@ use ledger::Timestamp;
 use payments::Account;
 
 use super::losses::{Losses, Survey, survey};
-use super::{
-    Returned, accounts, change_catalogue, decisions, is_closed, own_entry, paused_sales, reading,
-};
+use super::{Returned, accounts, change_catalogue, decisions, is_closed, own_entry, paused_sales, reading};
 
 /// Action in the audit log: the shop resumes although a provider's payments could not be read.
 const AWAIT_PAYMENTS_ACTION: &str = "cluster.await_payments";
@@ -60,11 +58,7 @@ pub struct Resumed {
 ///
 /// # Errors
 /// A group has not answered, or a shard is being repaired. The call can be repeated.
-pub async fn resume(
-    context: &Context,
-    by: AuditEntry,
-    options: Resume,
-) -> Result<Resumed, Problem> {
+pub async fn resume(context: &Context, by: AuditEntry, options: Resume) -> Result<Resumed, Problem> {
     if context.backend.restores().is_empty() && !is_closed(context) {
         let (losses, refusal) = (Losses::default(), None);
         return Ok(Resumed { losses, refusal });
@@ -127,9 +121,7 @@ async fn read_and_survey(context: &Context) -> Result<Survey, Problem> {
     let unread = unread_accounts(context);
     let results = Box::pin(reading::read_accounts(context, &unread)).await?;
     let names = unread.iter().map(|it| it.name.clone());
-    let read: BTreeMap<_, _> = names
-        .zip(results.into_iter().map(|it| it.map(drop)))
-        .collect();
+    let read: BTreeMap<_, _> = names.zip(results.into_iter().map(|it| it.map(drop))).collect();
     Box::pin(survey(context, &read)).await
 }
 
@@ -185,11 +177,7 @@ pub async fn follow_up(context: &Context) -> Result<(), Problem> {
 }
 
 /// Also reopens the sales that have waited for this list.
-async fn return_payments(
-    context: &Context,
-    losses: &Losses,
-    lost: &[Returned],
-) -> Result<(), Problem> {
+async fn return_payments(context: &Context, losses: &Losses, lost: &[Returned]) -> Result<(), Problem> {
     for payment in lost.iter().filter(|it| it.payment.settlement.is_none()) {
         Box::pin(payment.return_lost(context)).await?;
     }

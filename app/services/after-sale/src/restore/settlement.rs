@@ -6,8 +6,7 @@
 use api_types::problem::Problem;
 use base::Context;
 use ledger::payments::{
-    DisputeStatus, RecordRefunds, RecordSuspension, RefundError, RefundStatus, ReportedRefund,
-    SuspensionCause,
+    DisputeStatus, RecordRefunds, RecordSuspension, RefundError, RefundStatus, ReportedRefund, SuspensionCause,
 };
 use ledger::{Command, Ledger, Money, Timestamp};
 use payments::{RecordedRefund, RefundChange, SUMMED_REFUNDS, Settlement, refunded_sum};
@@ -25,9 +24,7 @@ impl Returned {
         let (order, now) = (self.order, context.backend.now());
         // A dispute that was won has made money refundable again, and a bank takes only what was not refunded.
         let disputes = self.disputes(context).await?;
-        let (won, taken): (Vec<_>, Vec<_>) = disputes
-            .iter()
-            .partition(|it| it.status == DisputeStatus::Won);
+        let (won, taken): (Vec<_>, Vec<_>) = disputes.iter().partition(|it| it.status == DisputeStatus::Won);
         self.record_disputes(context, &won).await?;
         let cut = cut_of(context, order.home());
         let (is_sale, before, refunds, suspensions) = self
@@ -53,17 +50,12 @@ impl Returned {
         for report in suspensions {
             record(context, order, Command::RecordSuspension(Box::new(report))).await?;
         }
-        self.read(context, |it| it.reported_refunds(order) > before)
-            .await
+        self.read(context, |it| it.reported_refunds(order) > before).await
     }
 
     /// Records the failure of the refunds that the provider has accepted until `covered`, and that the reports of that time lack. The
     /// provider has refused them, and a lost entry has acknowledged that webhook.
-    pub(super) async fn fail_unlisted_refunds(
-        &self,
-        context: &Context,
-        covered: Timestamp,
-    ) -> Result<(), Problem> {
+    pub(super) async fn fail_unlisted_refunds(&self, context: &Context, covered: Timestamp) -> Result<(), Problem> {
         let Some(settlement) = &self.payment.settlement else {
             return Ok(());
         };
@@ -95,11 +87,7 @@ impl Returned {
         record_refunds(&context.live(), self.report_of(failed)).await
     }
 
-    async fn read<T>(
-        &self,
-        context: &Context,
-        read: impl FnOnce(&Ledger) -> T,
-    ) -> Result<T, Problem> {
+    async fn read<T>(&self, context: &Context, read: impl FnOnce(&Ledger) -> T) -> Result<T, Problem> {
         let (home, deadline) = (self.order.home(), context.config.limits.deadline);
         context.backend.catch_up(home, deadline).await?;
         context.read(home, |ledger, _| read(ledger))
@@ -117,21 +105,14 @@ impl Returned {
     }
 
     /// The rows of the listed refunds that have ids.
-    fn refunds(
-        &self,
-        settlement: &Settlement,
-        ledger: &Ledger,
-        cut: Timestamp,
-        now: Timestamp,
-    ) -> RecordRefunds {
+    fn refunds(&self, settlement: &Settlement, ledger: &Ledger, cut: Timestamp, now: Timestamp) -> RecordRefunds {
         let (order, failures) = (self.order, self.failures(ledger, now));
         let (mut refunds, mut is_in_doubt) = (Vec::new(), false);
         for listed in settlement.refunds.iter().filter(|it| !it.id.is_empty()) {
             let failure = failures.iter().find(|it| it.listed.id == listed.id);
             let change = failure.map_or(RefundChange::Made, |it| it.change_of_refund());
             is_in_doubt |= failure.is_none() && ledger.suspension(order, &listed.id).is_some();
-            let report =
-                RecordedRefund::of(ledger, order, &listed.id).report(change, listed.amount);
+            let report = RecordedRefund::of(ledger, order, &listed.id).report(change, listed.amount);
             refunds.extend(report.map(|it| ReportedRefund {
                 failure: (change == RefundChange::Failed).then(|| RefundError {
                     reason: REASON.to_owned(),
@@ -146,8 +127,7 @@ impl Returned {
         let without_id = rows.iter().filter(|it| it.id.is_empty()).map(|it| it.at);
         let has_ids = settlement.refunds.iter().all(|it| !it.id.is_empty());
         RecordRefunds {
-            is_complete: has_ids
-                && without_id.fold(cut, Timestamp::max) <= settlement.complete_until,
+            is_complete: has_ids && without_id.fold(cut, Timestamp::max) <= settlement.complete_until,
             may_void: has_ids && !is_in_doubt && self.payment.refunded >= self.payment.amount,
             ..self.report_of(refunds)
         }
@@ -161,11 +141,9 @@ impl Returned {
         let recorded = self.read(context, |ledger| {
             let has_failed = |id: &str| ledger.suspension(order, id).is_some_and(|it| it.is_open);
             let rows = ledger.refunds_of(order);
-            let unlisted = rows.iter().filter(|it| {
-                it.status.is_live()
-                    && !it.id.is_empty()
-                    && (it.at > until || has_failed(it.id.as_str()))
-            });
+            let unlisted = rows
+                .iter()
+                .filter(|it| it.status.is_live() && !it.id.is_empty() && (it.at > until || has_failed(it.id.as_str())));
             refunded_sum(ledger, order).saturating_sub(unlisted.map(|it| it.amount).sum())
         });
         let recorded = recorded.await?;

@@ -43,10 +43,7 @@ impl From<Problem> for RepairWait {
 /// The comparison of the houses' bank records with the shards. The back office has these records (ADR 0140).
 pub trait BankRecords: Sync {
     /// Lists the waiting bank transfers that the steps of a round end, or that a shard lacks when they open it.
-    fn before_steps<'a>(
-        &'a self,
-        steps: &'a [(ShardId, RepairStep)],
-    ) -> BoxFuture<'a, Result<(), Problem>>;
+    fn before_steps<'a>(&'a self, steps: &'a [(ShardId, RepairStep)]) -> BoxFuture<'a, Result<(), Problem>>;
 
     /// Records the bookings, payouts and debits that the open shards lack, or lists them for a clerk. It can be repeated.
     fn compare(&self) -> BoxFuture<'_, Result<(), Problem>>;
@@ -93,11 +90,7 @@ pub async fn repair_shards(context: &Context, bank: &dyn BankRecords) -> Result<
 }
 
 /// Ends the repair of shards that are open in these generations, after the comparisons of bank records and store credit.
-async fn end_repair(
-    context: &Context,
-    bank: &dyn BankRecords,
-    generations: &[u8],
-) -> Result<(), RepairWait> {
+async fn end_repair(context: &Context, bank: &dyn BankRecords, generations: &[u8]) -> Result<(), RepairWait> {
     bank.compare().await.map_err(bank_wait)?;
     compare_credit(context).await?;
     // The catalogue keeps a new date, while the listings that were moved to it may have gone back.
@@ -146,10 +139,7 @@ async fn record_check(context: &Context, what: &str) -> Result<(), Problem> {
     let mut text = format!("check: {what}");
     text.truncate(text.floor_char_boundary(FINDING_BYTES_MAX));
     tracing::warn!(finding = text, "shard repair");
-    let findings = vec![Finding {
-        text,
-        measure: None,
-    }];
+    let findings = vec![Finding { text, measure: None }];
     propose(context, CatalogueCommand::RecordFindings { findings }).await
 }
 
@@ -185,17 +175,12 @@ async fn copy_ledgers(context: &Context) -> Result<Vec<Ledger>, RepairWait> {
 
 async fn copy_ledger(context: &Context, shard: ShardId) -> Result<Ledger, Problem> {
     let generation = read_catalogue(&*context.backend, |it| {
-        it.repairs()
-            .generations
-            .get(&shard)
-            .map_or(0, |it| it.number)
+        it.repairs().generations.get(&shard).map_or(0, |it| it.number)
     });
     context.backend.catch_up(shard, DEADLINE).await?;
     let ledger = context.read(shard, |ledger, _| ledger.clone())?;
     if ledger.generation() < generation {
-        Err(not_ready(format!(
-            "shard {shard} has not begun its generation"
-        )))
+        Err(not_ready(format!("shard {shard} has not begun its generation")))
     } else {
         Ok(ledger)
     }
@@ -204,8 +189,7 @@ async fn copy_ledger(context: &Context, shard: ShardId) -> Result<Ledger, Proble
 /// Gives the shards the catalogue's plans. A copy can lack a plan that its shard has confirmed. Returns whether any was missing.
 async fn install_plans(context: &Context, ledgers: &[Ledger]) -> Result<bool, Problem> {
     let mut has_installed = false;
-    let with_phases: Vec<_> =
-        read_catalogue(&*context.backend, |it| it.events().cloned().collect());
+    let with_phases: Vec<_> = read_catalogue(&*context.backend, |it| it.events().cloned().collect());
     for record in with_phases {
         let (plan, shards) = (&record.plan, own_shards(&record.plan));
         for ledger in ledgers.iter().filter(|it| shards.contains(&it.shard())) {
@@ -230,8 +214,7 @@ async fn list_own_payments(
         return Ok(Vec::new());
     };
     let since = Timestamp(cut.0.saturating_sub(PAYMENT_AGE_MS_MAX));
-    let is_wanted =
-        |it: &Returned, _: &Ledger| closed.iter().any(|(shard, ..)| *shard == it.order.home());
+    let is_wanted = |it: &Returned, _: &Ledger| closed.iter().any(|(shard, ..)| *shard == it.order.home());
     let (mut listed, mut seen) = (Vec::new(), BTreeSet::new());
     let (current, delayed): (Vec<_>, Vec<_>) = accounts::used(context)
         .into_iter()
@@ -243,8 +226,7 @@ async fn list_own_payments(
             problem,
         })?;
         for payment in payments {
-            if context.for_order(payment.order).await?.is_none() && seen.insert(payment.identity())
-            {
+            if context.for_order(payment.order).await?.is_none() && seen.insert(payment.identity()) {
                 listed.push(payment);
             }
         }
@@ -263,9 +245,7 @@ async fn list_own_payments(
 fn provider_payment(listed: &Returned) -> Option<ProviderPayment> {
     let is_captured = match listed.payment.state {
         ProviderState::Captured => true,
-        ProviderState::Authorized | ProviderState::AwaitingBuyer | ProviderState::Processing => {
-            false
-        }
+        ProviderState::Authorized | ProviderState::AwaitingBuyer | ProviderState::Processing => false,
         ProviderState::Cancelled | ProviderState::Refunded | ProviderState::Declined => {
             return None;
         }
@@ -283,14 +263,10 @@ fn provider_payment(listed: &Returned) -> Option<ProviderPayment> {
 /// Returns whether any finding changes a plan.
 async fn record_findings(context: &Context, round: &Round) -> Result<bool, Problem> {
     let all = round.findings.iter();
-    let all: Vec<Finding> = all
-        .filter_map(|it| findings::describe(context, it))
-        .collect();
+    let all: Vec<Finding> = all.filter_map(|it| findings::describe(context, it)).collect();
     let opens = matches!(round.steps.last(), Some((_, RepairStep::Open { .. })));
     // The last round records even an empty list, which makes refunds wait for the provider's disputes.
-    let batches = all
-        .chunks(FINDINGS_PER_COMMAND_MAX)
-        .chain(opens.then_some(&[][..]));
+    let batches = all.chunks(FINDINGS_PER_COMMAND_MAX).chain(opens.then_some(&[][..]));
     for findings in batches.map(<[Finding]>::to_vec) {
         findings
             .iter()
@@ -301,20 +277,14 @@ async fn record_findings(context: &Context, round: &Round) -> Result<bool, Probl
 }
 
 async fn propose(context: &Context, command: CatalogueCommand) -> Result<(), Problem> {
-    let committed = context
-        .backend
-        .propose_own_change(command, DEADLINE)
-        .await?;
+    let committed = context.backend.propose_own_change(command, DEADLINE).await?;
     let outcome = committed.outcome.map(drop);
     outcome.map_err(|rejection| Problem::new(Code::INTERNAL, rejection.to_string()))
 }
 
 /// Stops at a step that is rejected, and describes it. A refund among the steps is only a claim: if the lost entries have paid it, the
 /// reconciliation after the repair finds that before anything is sent.
-async fn apply_steps(
-    context: &Context,
-    steps: Vec<(ShardId, RepairStep)>,
-) -> Result<Option<String>, Problem> {
+async fn apply_steps(context: &Context, steps: Vec<(ShardId, RepairStep)>) -> Result<Option<String>, Problem> {
     for (shard, step) in steps {
         let command = Command::Repair(Box::new(step.clone()));
         let committed = context.backend.propose(shard, command, DEADLINE).await?;

@@ -27,9 +27,7 @@ pub fn message(language: Language, [event, dated]: [&str; 2], is_cancelled: bool
 
 /// The mail, encrypted. Empty if the person has no address here.
 pub(crate) fn sealed(context: &Context, record: &EventRecord, person: BuyerId) -> Bytes {
-    let known = read_people(&*context.backend, |people, _| {
-        people.person(person).cloned()
-    });
+    let known = read_people(&*context.backend, |people, _| people.person(person).cloned());
     let profile = known.and_then(|known| context.open_profile(&known.profile).ok());
     let Some(profile) = profile.filter(|_| context.config.shop.sends_mail) else {
         return Bytes::new();

@@ -18,28 +18,20 @@ use sale::reserve::{Search, best_wants};
 const SCATTERED: usize = usize::MAX.isqrt();
 
 /// The number of available admissions of each section that has any.
-pub(crate) fn available(
-    context: &Context,
-    record: &EventRecord,
-) -> Result<BTreeMap<SectionNo, u32>, Problem> {
+pub(crate) fn available(context: &Context, record: &EventRecord) -> Result<BTreeMap<SectionNo, u32>, Problem> {
     let mut free = BTreeMap::new();
     for shard in record.plan.shards() {
         context.read(shard, |ledger, _| {
             let sections = ledger.seats().sections(record.plan.event);
             let counts = sections.map(|it| (it.key().section, it.counts().available));
-            free.extend(
-                counts.filter(|(it, available)| *available > 0 && !record.plan.is_extra(*it)),
-            );
+            free.extend(counts.filter(|(it, available)| *available > 0 && !record.plan.is_extra(*it)));
         })?;
     }
     Ok(free)
 }
 
 /// The places that each pool has left, by its number, if `taken` returns the used places of a section.
-pub(super) fn pools_left(
-    record: &EventRecord,
-    taken: impl Fn(SectionNo) -> u64,
-) -> BTreeMap<u16, u64> {
+pub(super) fn pools_left(record: &EventRecord, taken: impl Fn(SectionNo) -> u64) -> BTreeMap<u16, u64> {
     let pools = record.plan.pools().into_iter();
     let left = pools.map(|(pool, members)| {
         let used: u64 = members.into_iter().map(&taken).sum();
@@ -49,13 +41,8 @@ pub(super) fn pools_left(
 }
 
 /// Whether one of these sections has a wheelchair space.
-pub(super) fn has_wheelchair_space(
-    record: &EventRecord,
-    sections: impl IntoIterator<Item = SectionNo>,
-) -> bool {
-    let mut plans = sections
-        .into_iter()
-        .filter_map(|section| record.plan.section(section));
+pub(super) fn has_wheelchair_space(record: &EventRecord, sections: impl IntoIterator<Item = SectionNo>) -> bool {
+    let mut plans = sections.into_iter().filter_map(|section| record.plan.section(section));
     plans.any(|plan| match &plan.layout {
         Layout::Seated(grid) => !grid.accessible.is_empty(),
         Layout::Standing { .. } => false,
@@ -86,10 +73,7 @@ pub(crate) fn legs(
     if wish.is_together || wish.is_accessible {
         return Ok(None);
     }
-    let free = sections
-        .iter()
-        .map(|section| (*section, free[section]))
-        .collect();
+    let free = sections.iter().map(|section| (*section, free[section])).collect();
     let legs = spread(free, wish.count).map(|parts| {
         let legs = |(section, count)| section_legs(record, section, count, false);
         Vec::from_iter(parts.into_iter().filter_map(legs).flatten())
@@ -120,8 +104,7 @@ fn best_leg(
     }
     let best = found.into_iter().min();
     let best = best.filter(|(is_scattered, ..)| !(*is_scattered && wish.is_together));
-    Ok(best
-        .map(|(_, _, shard, sections)| searches(shard, &sections, wish.count, wish.is_accessible)))
+    Ok(best.map(|(_, _, shard, sections)| searches(shard, &sections, wish.count, wish.is_accessible)))
 }
 
 /// Seats of one shard for a large wish, or else places of one standing section. `sections` have available seats, the best come first.
@@ -134,9 +117,7 @@ fn large_in_one_shard(
     sections: &[SectionNo],
     wish: &StandbyWish,
 ) -> Result<Option<Vec<LegWant>>, Problem> {
-    let (standing, seated): (Vec<_>, Vec<_>) = sections
-        .iter()
-        .partition(|it| seats_per_row(record, **it).is_none());
+    let (standing, seated): (Vec<_>, Vec<_>) = sections.iter().partition(|it| seats_per_row(record, **it).is_none());
     let is_adjacent = |legs: &Vec<LegWant>| {
         let seats = legs.iter().filter_map(|leg| match &leg.want {
             Want::Seats { section, seats } => Some((*section, LegSeats::Numbered(*seats))),
@@ -177,12 +158,7 @@ fn seats_per_row(record: &EventRecord, section: SectionNo) -> Option<u16> {
 }
 
 /// The legs for `count` places of one section. Its standing places have to be in one leg.
-fn section_legs(
-    record: &EventRecord,
-    section: SectionNo,
-    count: u8,
-    accessible: bool,
-) -> Option<Vec<LegWant>> {
+fn section_legs(record: &EventRecord, section: SectionNo, count: u8, accessible: bool) -> Option<Vec<LegWant>> {
     if is_large(count) && seats_per_row(record, section).is_none() {
         return standing_leg(record, section, count);
     }
@@ -201,11 +177,7 @@ fn by_shard(record: &EventRecord, sections: &[SectionNo]) -> BTreeMap<ShardId, V
 }
 
 /// A request for the wish, whatever is free. The ledger refuses it if it has no such seats.
-pub(crate) fn any_legs(
-    context: &Context,
-    record: &EventRecord,
-    wish: &StandbyWish,
-) -> Vec<LegWant> {
+pub(crate) fn any_legs(context: &Context, record: &EventRecord, wish: &StandbyWish) -> Vec<LegWant> {
     let (sections, tiers) = accepted(context, record, wish);
     let (count, accessible) = (wish.count, wish.is_accessible);
     let legs = if is_large(count) {
@@ -222,10 +194,7 @@ pub(crate) fn any_legs(
 
 /// The ledger's search knows no areas and finds at most a leg's seats, so the section is named.
 fn standing_leg(record: &EventRecord, section: SectionNo, count: u8) -> Option<Vec<LegWant>> {
-    let (shard, want) = (
-        record.plan.section(section)?.shard,
-        Want::Standing { section, count },
-    );
+    let (shard, want) = (record.plan.section(section)?.shard, Want::Standing { section, count });
     Some(vec![LegWant { shard, want }])
 }
 
@@ -244,10 +213,7 @@ pub(crate) fn accepts(record: &EventRecord, wish: &StandbyWish, section: Section
 }
 
 /// Whether there are legs, all in one section, and their seats [are together](are_together).
-pub(super) fn is_one_block(
-    record: &EventRecord,
-    legs: impl Iterator<Item = (SectionNo, LegSeats)>,
-) -> bool {
+pub(super) fn is_one_block(record: &EventRecord, legs: impl Iterator<Item = (SectionNo, LegSeats)>) -> bool {
     let (sections, seats): (BTreeSet<_>, Vec<_>) = legs.unzip();
     let width = sections.first().and_then(|it| seats_per_row(record, *it));
     sections.len() == 1 && are_together(&seats, width.unwrap_or(1))
@@ -275,11 +241,7 @@ pub fn are_together(legs: &[LegSeats], seats_per_row: u16) -> bool {
 }
 
 /// The sections that a wish accepts, the best ones first, and the tiers on sale that it accepts, the cheapest first.
-fn accepted(
-    context: &Context,
-    record: &EventRecord,
-    wish: &StandbyWish,
-) -> (Vec<SectionNo>, Vec<SectionNo>) {
+fn accepted(context: &Context, record: &EventRecord, wish: &StandbyWish) -> (Vec<SectionNo>, Vec<SectionNo>) {
     let now = context.backend.now();
     let numbered = (0..).map(SectionNo).zip(&record.plan.sections);
     let mut accepted: Vec<_> = numbered
@@ -288,8 +250,7 @@ fn accepted(
         .collect();
     accepted.sort_unstable();
     let accepted = accepted.into_iter().map(|(.., section)| section);
-    let (sections, mut tiers): (_, Vec<_>) =
-        accepted.partition(|it| record.plan.area(*it).is_none());
+    let (sections, mut tiers): (_, Vec<_>) = accepted.partition(|it| record.plan.area(*it).is_none());
     tiers.sort_by_key(|it| record.plan.section(*it).map(|plan| plan.price));
     (sections, tiers)
 }

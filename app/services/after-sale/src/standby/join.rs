@@ -63,26 +63,17 @@ pub async fn join(
         check_sold_out(context, &record, &wish, known.as_ref().map(|it| &it.wish))?;
     }
     let plan = &record.plan;
-    if context
-        .link_mailbox(plan, &caller, plan.first_shard())
-        .await?
-        .is_some()
-    {
+    if context.link_mailbox(plan, &caller, plan.first_shard()).await?.is_some() {
         context.catch_up_event(plan).await?;
     }
     let has_offer = known.is_some_and(|known| known.offer.is_some());
     let limit = record.plan.rules.buyer_seats_max;
     let has = context.tickets_of(&record.plan, person)?;
     if !has_offer && has.saturating_add(wish.count.into()) > limit.into() {
-        let detail =
-            format!("a person can have {limit} tickets for this event, and you have {has}");
+        let detail = format!("a person can have {limit} tickets for this event, and you have {has}");
         return Err(Problem::new(Code::ALLOWANCE_EXCEEDED, detail));
     }
-    let command = PeopleCommand::JoinStandby {
-        event,
-        person,
-        wish,
-    };
+    let command = PeopleCommand::JoinStandby { event, person, wish };
     if is_behind_own_mailbox(context, &record, person)? {
         return Err(mailbox_joined());
     }
@@ -135,11 +126,7 @@ pub async fn own(context: &Context, caller: Caller) -> Result<StandbyEntries, Pr
     Ok(StandbyEntries { entries })
 }
 
-fn read_wish(
-    context: &Context,
-    request: &StandbyRequest,
-    places: &Places<'_>,
-) -> Result<StandbyWish, Problem> {
+fn read_wish(context: &Context, request: &StandbyRequest, places: &Places<'_>) -> Result<StandbyWish, Problem> {
     let max = tickets_max(context, places.record());
     if !(1..=max).contains(&request.count) {
         return Err(Problem::field("count", format!("1 to {max}")));
@@ -157,9 +144,7 @@ fn read_wish(
     if !sections.iter().all(is_public) {
         return Err(Problem::field("categories", "only tickets on public sale"));
     }
-    let wanted = if sections.is_empty() { &all } else { &sections }
-        .iter()
-        .copied();
+    let wanted = if sections.is_empty() { &all } else { &sections }.iter().copied();
     if request.accessible && !has_wheelchair_space(places.record(), wanted) {
         let detail = "there are no wheelchair spaces";
         return Err(Problem::field("accessible", detail));
@@ -211,9 +196,8 @@ fn check_sold_out(
     earlier: Option<&StandbyWish>,
 ) -> Result<(), Problem> {
     let sold_out = sold_out::sections(context, record)?;
-    let is_allowed = |section: SectionNo| {
-        sold_out.contains(&section) || earlier.is_some_and(|it| accepts(record, it, section))
-    };
+    let is_allowed =
+        |section: SectionNo| sold_out.contains(&section) || earlier.is_some_and(|it| accepts(record, it, section));
     let mut wanted = public_sections(record).filter(|it| accepts(record, wish, *it));
     if sold_out.is_empty() && earlier.is_none() || !wanted.all(is_allowed) {
         let detail = "buyers can wait only for tickets that are sold out";
@@ -223,10 +207,7 @@ fn check_sold_out(
 }
 
 /// A person's entry on the waiting list, unless they have left it.
-pub(crate) fn standby_of(
-    context: &Context,
-    person: BuyerId,
-) -> Result<Vec<StandbyEntryView>, Problem> {
+pub(crate) fn standby_of(context: &Context, person: BuyerId) -> Result<Vec<StandbyEntryView>, Problem> {
     struct OwnEntry {
         event: EventId,
         entry: StandbyEntry,
@@ -256,8 +237,8 @@ pub(crate) fn standby_of(
             return Ok(None);
         };
         let record = context.backend.event(event);
-        let is_open = (record.as_ref())
-            .is_some_and(|it| terms::is_open(it, rules, now) && terms::is_payable(context, it));
+        let is_open =
+            (record.as_ref()).is_some_and(|it| terms::is_open(it, rules, now) && terms::is_payable(context, it));
         let offer = entry.offer.filter(|offer| offer.is_announced);
         let places = places.filter(|_| offer.is_none());
         let sections = entry.wish.sections.iter().copied();
@@ -284,19 +265,11 @@ pub(crate) fn standby_of(
             until: offer.map(|offer| text::time(offer.until)),
         }))
     };
-    found
-        .into_iter()
-        .map(view)
-        .filter_map(Result::transpose)
-        .collect()
+    found.into_iter().map(view).filter_map(Result::transpose).collect()
 }
 
 /// Whether another account of the person's mailbox is on the waiting list, and ahead of them if they are on it.
-fn is_behind_own_mailbox(
-    context: &Context,
-    record: &EventRecord,
-    person: BuyerId,
-) -> Result<bool, Problem> {
+fn is_behind_own_mailbox(context: &Context, record: &EventRecord, person: BuyerId) -> Result<bool, Problem> {
     let others = context.other_accounts(&record.plan, person)?;
     Ok(read_people(&*context.backend, |people, _| {
         people.standby_list(record.plan.event).is_some_and(|list| {

@@ -25,9 +25,7 @@ pub(crate) async fn keep_seats(context: &Context, record: &EventRecord) -> Resul
         let list = people.standby_list(event);
         let list = list.filter(|list| is_payable && terms::is_open(record, list.rules, now));
         let wishes = list.into_iter().flat_map(|list| list.wishes());
-        wishes
-            .map(|(wish, _)| wish.clone())
-            .collect::<Vec<StandbyWish>>()
+        wishes.map(|(wish, _)| wish.clone()).collect::<Vec<StandbyWish>>()
     });
     let standby_sections = sections_to_keep(record, &wishes, &ledger_counts(context, record)?, now);
     if standby_sections == record.plan.rules.standby_sections {

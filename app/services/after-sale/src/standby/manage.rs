@@ -69,16 +69,13 @@ pub async fn change(
             rules.closes_before_ms / MINUTE_MS,
         );
         let entry = audit.entry(context, "standby.change", about);
-        let is_compared = request.expected_version.is_some()
-            && context.backend.version() >= version::STANDBY_COMPARED;
+        let is_compared = request.expected_version.is_some() && context.backend.version() >= version::STANDBY_COMPARED;
         let command = PeopleCommand::SetStandby {
             event,
             rules: Some(rules),
             expected: is_compared.then_some(before),
         };
-        let committed = context
-            .backend
-            .propose_people(Some(entry), command, deadline);
+        let committed = context.backend.propose_people(Some(entry), command, deadline);
         let refused = |rejection| rejections::people(rejection, context.backend.now());
         committed.await?.outcome.map_err(refused)?;
         context.backend.catch_up(SYSTEM, deadline).await?;
@@ -87,27 +84,16 @@ pub async fn change(
 }
 
 fn version_of(rules: StandbyRules) -> u64 {
-    versions::of_content(&json!([
-        rules.is_closed,
-        rules.offer_ms,
-        rules.closes_before_ms
-    ]))
+    versions::of_content(&json!([rules.is_closed, rules.offer_ms, rules.closes_before_ms]))
 }
 
-fn changed_rules(
-    standby_change: &StandbyChange,
-    known: StandbyRules,
-) -> Result<StandbyRules, Problem> {
-    let check =
-        |field: &'static str, minutes: Option<u32>, known: u64, min: u32, max: u32| match minutes {
-            None => Ok(known),
-            Some(minutes) if (min..=max).contains(&minutes) => Ok(u64::from(minutes) * MINUTE_MS),
-            Some(_) => Err(Problem::field(field, format!("{min} to {max}"))),
-        };
-    let (offer, closes) = (
-        standby_change.offer_minutes,
-        standby_change.closes_minutes_before,
-    );
+fn changed_rules(standby_change: &StandbyChange, known: StandbyRules) -> Result<StandbyRules, Problem> {
+    let check = |field: &'static str, minutes: Option<u32>, known: u64, min: u32, max: u32| match minutes {
+        None => Ok(known),
+        Some(minutes) if (min..=max).contains(&minutes) => Ok(u64::from(minutes) * MINUTE_MS),
+        Some(_) => Err(Problem::field(field, format!("{min} to {max}"))),
+    };
+    let (offer, closes) = (standby_change.offer_minutes, standby_change.closes_minutes_before);
     Ok(StandbyRules {
         offer_ms: check(
             "offer_minutes",

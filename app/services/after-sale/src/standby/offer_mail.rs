@@ -91,11 +91,7 @@ fn facts(
         plain: format!("{}\n{price}", words.seats()),
         rows: vec![[words.seats(), price]],
     };
-    Ok((
-        words.dated_name(),
-        vec![event, seats],
-        order.amount().is_zero(),
-    ))
+    Ok((words.dated_name(), vec![event, seats], order.amount().is_zero()))
 }
 
 /// The mail, encrypted. Empty if the person has no address here, or has left the list.
@@ -106,9 +102,7 @@ pub(crate) fn sealed(
     entry: &StandbyEntry,
 ) -> Result<Bytes, Problem> {
     let shop = &context.config.shop;
-    let known = read_people(&*context.backend, |people, _| {
-        people.person(person).cloned()
-    });
+    let known = read_people(&*context.backend, |people, _| people.person(person).cloned());
     let profile = known.and_then(|known| context.open_profile(&known.profile).ok());
     let (Some(profile), Some(offer), true) = (profile, entry.offer, shop.sends_mail) else {
         return Ok(Bytes::new());
@@ -123,27 +117,16 @@ pub(crate) fn sealed(
         event: event_name(record, profile.language),
         dated: &dated,
         until: clock(context, record, offer.until, profile.language),
-        link: shop
-            .url_of(record.organizer)
-            .map(|url| format!("{url}/o/{order}")),
+        link: shop.url_of(record.organizer).map(|url| format!("{url}/o/{order}")),
     };
     let email = mail.message();
-    Ok(seal_email(
-        context,
-        record,
-        profile.language,
-        profile.email,
-        &email,
-    ))
+    Ok(seal_email(context, record, profile.language, profile.email, &email))
 }
 
 /// A deadline in venue time with its zone, without the day if it is today.
 fn clock(context: &Context, record: &EventRecord, at: Timestamp, language: Language) -> String {
     let zone = &record.details.time_zone;
-    let (now, at) = (
-        LocalTime::new(context.backend.now(), zone),
-        LocalTime::new(at, zone),
-    );
+    let (now, at) = (LocalTime::new(context.backend.now(), zone), LocalTime::new(at, zone));
     at.with_zone(if now.civil_date() == at.civil_date() {
         at.clock(language)
     } else {

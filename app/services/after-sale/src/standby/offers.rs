@@ -75,8 +75,7 @@ fn needs_work(context: &Context, event: EventId) -> bool {
         (Some(true), Some(record)) => {
             let rules = &record.plan.rules;
             let sale_end = record.details.sale_end(rules.opens_at);
-            let has_ended =
-                sale_end.is_some_and(|end| end.plus_ms(LATE_SALES_MS) <= context.backend.now());
+            let has_ended = sale_end.is_some_and(|end| end.plus_ms(LATE_SALES_MS) <= context.backend.now());
             !rules.standby_sections.is_empty() && !rules.sale.is_over() && !has_ended
         }
     }
@@ -235,9 +234,7 @@ impl List<'_> {
         read_people(&*self.context.backend, |people, _| {
             let list = people.standby_list(self.record.plan.event);
             let offered = list.into_iter().flat_map(|list| list.offered());
-            offered
-                .map(|(person, entry)| (person, entry.clone()))
-                .collect()
+            offered.map(|(person, entry)| (person, entry.clone())).collect()
         })
     }
 
@@ -258,9 +255,7 @@ impl List<'_> {
         });
         let free = fitting::available(self.context, self.record)?;
         for (person, wish) in line.iter().take_while(|_| !free.is_empty()) {
-            if let Some([first, ..]) =
-                fitting::legs(self.context, self.record, &free, wish)?.as_deref()
-            {
+            if let Some([first, ..]) = fitting::legs(self.context, self.record, &free, wish)?.as_deref() {
                 return Ok(Some((*person, first.shard)));
             }
         }
@@ -276,11 +271,7 @@ impl List<'_> {
     }
 
     /// Does the next step of an offer, if there is one. Returns what was recorded.
-    async fn follow(
-        &self,
-        person: BuyerId,
-        entry: &StandbyEntry,
-    ) -> Result<Option<StandbyResult>, Problem> {
+    async fn follow(&self, person: BuyerId, entry: &StandbyEntry) -> Result<Option<StandbyResult>, Problem> {
         let Some(offer) = entry.offer else {
             return Ok(None);
         };
@@ -309,9 +300,7 @@ impl List<'_> {
             result,
             mail,
         };
-        self.context
-            .store_for(self.record.plan.event, None, command)
-            .await?;
+        self.context.store_for(self.record.plan.event, None, command).await?;
         Ok(Some(result))
     }
 
@@ -338,20 +327,12 @@ impl List<'_> {
             return Ok(found);
         }
         let deadline = self.context.config.limits.deadline;
-        self.context
-            .backend
-            .catch_up(order.home(), deadline)
-            .await?;
+        self.context.backend.catch_up(order.home(), deadline).await?;
         look()
     }
 
     /// Opens the order of an offer. If another leader has done so, with other seats or not, its order is found.
-    async fn open(
-        &self,
-        buyer: BuyerId,
-        wish: &StandbyWish,
-        offer: StandbyOffer,
-    ) -> Result<OfferOrder, Problem> {
+    async fn open(&self, buyer: BuyerId, wish: &StandbyWish, offer: StandbyOffer) -> Result<OfferOrder, Problem> {
         let (record, shard) = (self.record, offer.order.home());
         let free = fitting::available(self.context, record)?;
         let legs = fitting::legs(self.context, record, &free, wish)?;
@@ -369,11 +350,7 @@ impl List<'_> {
         };
         let command = Command::OpenOrder(Box::new(open));
         let deadline = self.context.config.limits.deadline;
-        let opened = self
-            .context
-            .backend
-            .propose(shard, command, deadline)
-            .await?;
+        let opened = self.context.backend.propose(shard, command, deadline).await?;
         match opened.outcome {
             Ok(Acceptance::OrderHeld { .. })
             | Err(Rejection::OrderExistsWithDifferentContent | Rejection::OrderClosed { .. }) => {
@@ -387,9 +364,7 @@ impl List<'_> {
     }
 
     fn is_beside(&self, order: &Order) -> bool {
-        let held = (0..)
-            .zip(order.legs.iter())
-            .filter_map(|(no, leg)| leg.held(no));
+        let held = (0..).zip(order.legs.iter()).filter_map(|(no, leg)| leg.held(no));
         fitting::is_one_block(self.record, held.map(|leg| (leg.section, leg.seats)))
     }
 
@@ -397,10 +372,7 @@ impl List<'_> {
     async fn close(&self, buyer: BuyerId, order: OrderId, why: CloseReason) -> Result<(), Problem> {
         let command = Command::CloseOrder { order, buyer, why };
         let deadline = self.context.config.limits.deadline;
-        let closed = self
-            .context
-            .backend
-            .propose(order.home(), command, deadline);
+        let closed = self.context.backend.propose(order.home(), command, deadline);
         let outcome = closed.await?.outcome;
         tracing::debug!(?outcome, "the seats of an offer are given back");
         Ok(())
@@ -429,9 +401,7 @@ pub fn next_step(found: OfferOrder, offer: StandbyOffer, is_leaving: bool) -> St
         OrderPhase::Held if !offer.is_announced && !is_fitting => Step::Close(CloseReason::Refused),
         OrderPhase::Held if !offer.is_announced => Step::Record(StandbyResult::Held),
         OrderPhase::Held if is_leaving => Step::Close(CloseReason::Cancelled),
-        OrderPhase::Paid | OrderPhase::Refunding | OrderPhase::Refunded => {
-            Step::Record(StandbyResult::Bought)
-        }
+        OrderPhase::Paid | OrderPhase::Refunding | OrderPhase::Refunded => Step::Record(StandbyResult::Bought),
         OrderPhase::Closed(CloseReason::Cancelled) => Step::Record(StandbyResult::Over),
         // The offer expired before the person was notified.
         OrderPhase::Closed(_) if !offer.is_announced => Step::Record(StandbyResult::Refused),

@@ -34,18 +34,12 @@ pub(super) fn page(
 }
 
 /// `None` if the person has just left the list.
-fn view(
-    context: &Context,
-    places: &Places<'_>,
-    position: usize,
-    person: BuyerId,
-) -> Option<StandbyPerson> {
+fn view(context: &Context, places: &Places<'_>, position: usize, person: BuyerId) -> Option<StandbyPerson> {
     let entry = read_people(&*context.backend, |people, _| {
         let list = people.standby_list(places.record().plan.event)?;
         list.entry(person).cloned()
     })?;
-    let (name, email) =
-        contact(context, person).map_or((None, None), |it| (it.name, Some(it.email)));
+    let (name, email) = contact(context, person).map_or((None, None), |it| (it.name, Some(it.email)));
     let offer = entry.offer.filter(|offer| offer.is_announced);
     Some(StandbyPerson {
         position,

@@ -40,11 +40,7 @@ impl Reporter {
         }
     }
 
-    async fn report(
-        &mut self,
-        context: &Context,
-        subscription: &Subscription,
-    ) -> Result<(), Problem> {
+    async fn report(&mut self, context: &Context, subscription: &Subscription) -> Result<(), Problem> {
         for person in admins(context, subscription) {
             if self.queued.contains(&(subscription.id, person)) {
                 continue;
@@ -58,10 +54,7 @@ impl Reporter {
             revision: subscription.revision,
         };
         let deadline = context.config.limits.deadline;
-        let committed = context
-            .backend
-            .propose_own_change(command, deadline)
-            .await?;
+        let committed = context.backend.propose_own_change(command, deadline).await?;
         committed.outcome.map(drop).map_err(rejections::catalogue)
     }
 }

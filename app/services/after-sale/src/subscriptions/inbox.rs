@@ -110,11 +110,7 @@ impl Inbox {
     /// Forgets the attempts of a report that was committed.
     pub fn confirm(&mut self, report: &Report) {
         let is_reported = |id| report.attempts.iter().any(|attempt| attempt.id == id);
-        self.progress
-            .attempts
-            .retain(|attempt| !is_reported(attempt.id));
-        self.progress
-            .dequeued
-            .retain(|id| !report.dequeued.contains(id));
+        self.progress.attempts.retain(|attempt| !is_reported(attempt.id));
+        self.progress.dequeued.retain(|id| !report.dequeued.contains(id));
     }
 }

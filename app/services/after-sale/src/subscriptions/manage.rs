@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use api_types::problem::Problem;
 use api_types::subscriptions::{
-    DeliveryLog, NewSubscription, SignatureScheme, SubscriptionChange, SubscriptionList,
-    SubscriptionSecret, SubscriptionView,
+    DeliveryLog, NewSubscription, SignatureScheme, SubscriptionChange, SubscriptionList, SubscriptionSecret,
+    SubscriptionView,
 };
 use base::auth::{AuditContext, ChosenHouse, Task};
 use base::identity::Caller;
@@ -13,9 +13,7 @@ use base::input::id_of_key;
 use base::{Context, rejections};
 use bytes::Bytes;
 use catalogue::backend::SYSTEM;
-use catalogue::subscriptions::{
-    self, ReceiverUrl, Scheme, Settings, State, Subscription, SubscriptionId,
-};
+use catalogue::subscriptions::{self, ReceiverUrl, Scheme, Settings, State, Subscription, SubscriptionId};
 use catalogue::{CatalogueCommand, CatalogueRejection, text};
 use people::HouseId;
 
@@ -25,11 +23,7 @@ use super::view::{attempt_view, position_of, secret_view, subscription_view};
 use crate::admin_mail::{SensitiveChange, announce};
 use crate::feed::Cursor;
 
-pub async fn list(
-    context: &Context,
-    caller: Caller,
-    chosen: ChosenHouse,
-) -> Result<SubscriptionList, Problem> {
+pub async fn list(context: &Context, caller: Caller, chosen: ChosenHouse) -> Result<SubscriptionList, Problem> {
     catch_up(context).await?;
     let house = context.rights(&caller).house(chosen, Task::House)?;
     let all = context.backend.subscriptions().into_values();
@@ -88,20 +82,11 @@ pub async fn create(
         position: position_of(&Cursor::newest(context)),
     };
     let entry = audit.entry(context, "webhook.create", about(id, house.0));
-    commit(
-        context,
-        entry,
-        CatalogueCommand::CreateSubscription(Box::new(new)),
-    )
-    .await?;
+    commit(context, entry, CatalogueCommand::CreateSubscription(Box::new(new))).await?;
     subscription_view(context, &*current(context, id).await?)
 }
 
-pub async fn show(
-    context: &Context,
-    caller: Caller,
-    id: &str,
-) -> Result<SubscriptionView, Problem> {
+pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<SubscriptionView, Problem> {
     subscription_view(context, &*find(context, &caller, id).await?)
 }
 
@@ -139,12 +124,7 @@ pub async fn change(
     subscription_view(context, &*current(context, known.id).await?)
 }
 
-pub async fn delete(
-    context: &Context,
-    caller: Caller,
-    audit: AuditContext,
-    id: &str,
-) -> Result<(), Problem> {
+pub async fn delete(context: &Context, caller: Caller, audit: AuditContext, id: &str) -> Result<(), Problem> {
     let known = find(context, &caller, id).await?;
     let subscription = known.id;
     let command = CatalogueCommand::DeleteSubscription { subscription };
@@ -187,11 +167,7 @@ pub async fn rotate(
     Ok(secret_view(context, &*current(context, known.id).await?))
 }
 
-pub async fn deliveries(
-    context: &Context,
-    caller: Caller,
-    id: &str,
-) -> Result<DeliveryLog, Problem> {
+pub async fn deliveries(context: &Context, caller: Caller, id: &str) -> Result<DeliveryLog, Problem> {
     let known = find(context, &caller, id).await?;
     let deliveries = known.log.iter().rev().map(attempt_view).collect();
     Ok(DeliveryLog { deliveries })
@@ -209,11 +185,7 @@ async fn announce_receiver(
 }
 
 /// A subscription that the caller may manage. One of a foreign house is unknown.
-pub(super) async fn find(
-    context: &Context,
-    caller: &Caller,
-    id: &str,
-) -> Result<Arc<Subscription>, Problem> {
+pub(super) async fn find(context: &Context, caller: &Caller, id: &str) -> Result<Arc<Subscription>, Problem> {
     caller.require_all_events()?;
     let id = text::parse_id(id).ok_or_else(unknown)?;
     let known = current(context, SubscriptionId(id)).await?;
@@ -226,10 +198,7 @@ pub(super) async fn find(
 }
 
 /// The subscription with all changes that any node has acknowledged.
-pub(super) async fn current(
-    context: &Context,
-    id: SubscriptionId,
-) -> Result<Arc<Subscription>, Problem> {
+pub(super) async fn current(context: &Context, id: SubscriptionId) -> Result<Arc<Subscription>, Problem> {
     catch_up(context).await?;
     context.backend.subscription(id).ok_or_else(unknown)
 }
@@ -242,11 +211,7 @@ pub(super) async fn update(
     subscription: &Subscription,
     command: CatalogueCommand,
 ) -> Result<(), Problem> {
-    let entry = audit.entry(
-        context,
-        action,
-        about(subscription.id, subscription.house.0),
-    );
+    let entry = audit.entry(context, action, about(subscription.id, subscription.house.0));
     commit(context, entry, command).await
 }
 
@@ -262,11 +227,7 @@ pub(super) async fn commit(
 ) -> Result<(), Problem> {
     let deadline = context.config.limits.deadline;
     let committed = context.backend.propose_catalogue(entry, command, deadline);
-    committed
-        .await?
-        .outcome
-        .map(drop)
-        .map_err(rejections::catalogue)
+    committed.await?.outcome.map(drop).map_err(rejections::catalogue)
 }
 
 async fn catch_up(context: &Context) -> Result<(), Problem> {

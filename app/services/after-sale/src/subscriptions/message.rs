@@ -30,11 +30,7 @@ struct Body<'a, T> {
 }
 
 fn body<T: Serialize>(kind: &str, timestamp: &str, data: &T) -> Vec<u8> {
-    let body = Body {
-        kind,
-        timestamp,
-        data,
-    };
+    let body = Body { kind, timestamp, data };
     serde_json::to_vec(&body).expect("views have only texts as keys")
 }
 
@@ -47,11 +43,7 @@ impl Payload {
     ///
     /// # Errors
     /// As [`Renderer::fact_view`].
-    pub async fn fact(
-        context: &Context,
-        group: ShardId,
-        line: &FeedLine,
-    ) -> Result<Option<Self>, Problem> {
+    pub async fn fact(context: &Context, group: ShardId, line: &FeedLine) -> Result<Option<Self>, Problem> {
         let view = Renderer::new(context).fact_view(group, line).await?;
         Ok(view.map(|view| Self {
             body: body(&view.kind, &view.at, &view),
@@ -67,12 +59,7 @@ impl Payload {
     }
 
     /// Reports that the facts before `resume` cannot be delivered. A new leader gives it the same id.
-    pub fn gap(
-        context: &Context,
-        subscription: SubscriptionId,
-        kind: &str,
-        resume: &Cursor,
-    ) -> Self {
+    pub fn gap(context: &Context, subscription: SubscriptionId, kind: &str, resume: &Cursor) -> Self {
         let cursor = resume.to_string();
         let id = format!("gap-{:032x}", id_of_key(kind, subscription.0, &cursor));
         let data = json!({ "webhook_id": text::id(subscription.0), "cursor": cursor });

@@ -54,9 +54,7 @@ pub(super) fn set_admin(context: &Context, settings: &mut Settings, caller: &Cal
 pub(super) fn has_lost_its_admin(context: &Context, subscription: &Subscription) -> bool {
     let (house, admin) = (subscription.house, subscription.settings.admin);
     let has_left = admin.is_some_and(|Admin { person, is_staff }| {
-        !read_people(&*context.backend, |people, _| {
-            is_admin(people, house, person, is_staff)
-        })
+        !read_people(&*context.backend, |people, _| is_admin(people, house, person, is_staff))
     });
     let settings = &subscription.settings;
     let key = settings.key.or_else(|| earlier_key(context, settings));
@@ -68,16 +66,14 @@ pub(super) fn has_lost_its_admin(context: &Context, subscription: &Subscription)
 fn earlier_key(context: &Context, settings: &Settings) -> Option<KeyId> {
     let person = settings.admin.filter(|_| settings.key.is_none())?.person;
     // Only people have a record.
-    if read_people(&*context.backend, |people, _| {
-        people.person(person).is_some()
-    }) {
+    if read_people(&*context.backend, |people, _| people.person(person).is_some()) {
         return None;
     }
     let now = context.backend.now();
     read_catalogue(&*context.backend, |catalogue| {
-        let keys = catalogue.keys().filter(|(id, it)| {
-            it.role == KeyRole::Organizer && it.event.is_none() && key::holder(*id, it) == person
-        });
+        let keys = catalogue
+            .keys()
+            .filter(|(id, it)| it.role == KeyRole::Organizer && it.event.is_none() && key::holder(*id, it) == person);
         let newest = keys.max_by_key(|(_, it)| (it.is_valid_at(now), it.created_at));
         newest.map(|(id, _)| id)
     })

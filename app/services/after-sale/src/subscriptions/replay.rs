@@ -65,9 +65,7 @@ async fn skip(
         return subscription_view(context, known);
     }
     let mut cursor = cursor_of(&known.position);
-    let has_failed = known
-        .failed_attempt()
-        .is_some_and(|it| it.message_id == message_id);
+    let has_failed = known.failed_attempt().is_some_and(|it| it.message_id == message_id);
     if !has_failed || cursor.next_of(fact.group) > fact.number {
         let detail = "nothing was skipped: this is not the message that is failing now";
         return Err(Problem::new(Code::WEBHOOK_CHANGED, detail).at("skip"));
@@ -79,12 +77,7 @@ async fn skip(
         position: position_of(&cursor),
     };
     let about = format!("{}, message {message_id}", about(known.id, known.house.0));
-    commit(
-        context,
-        audit.entry(context, "webhook.skip", about),
-        command,
-    )
-    .await?;
+    commit(context, audit.entry(context, "webhook.skip", about), command).await?;
     subscription_view(context, &*current(context, known.id).await?)
 }
 
@@ -99,12 +92,7 @@ pub async fn resend(
 ) -> Result<QueuedMessage, Problem> {
     let known = find(context, &caller, id).await?;
     let message_id = request.message_id;
-    let unknown = || {
-        Problem::field(
-            "message_id",
-            "the id of a fact of this house that is still kept",
-        )
-    };
+    let unknown = || Problem::field("message_id", "the id of a fact of this house that is still kept");
     let fact = parse_fact_id(context, &message_id).ok_or_else(unknown)?;
     if fact.group != SYSTEM && !context.has_shard(fact.group).await? {
         return Err(unknown());
@@ -153,10 +141,7 @@ async fn queue(
 }
 
 /// `None` if the local replica has not reached the fact.
-pub(super) async fn read_fact(
-    context: &Context,
-    fact: FactNumber,
-) -> Result<Option<FeedLine>, FeedError> {
+pub(super) async fn read_fact(context: &Context, fact: FactNumber) -> Result<Option<FeedLine>, FeedError> {
     let lines = context.backend.read_feed(fact.group, fact.number, 1);
     let lines = tokio::time::timeout(context.config.limits.deadline, lines).await;
     Ok(lines.map_err(|_| FeedError::Unavailable)??.pop())
@@ -174,10 +159,7 @@ fn parse_fact_id(context: &Context, id: &str) -> Option<FactNumber> {
 async fn checked_cursor(context: &Context, text: &str) -> Result<Cursor, Problem> {
     let malformed = || Problem::new(Code::CURSOR_INVALID, "a cursor of the feed").at("cursor");
     let mut cursor = Cursor::parse(text).ok_or_else(malformed)?;
-    let limits = ReadLimits {
-        facts: 1,
-        scanned: 1,
-    };
+    let limits = ReadLimits { facts: 1, scanned: 1 };
     let batch = feed::read(context, &cursor, limits, |_, _| false).await?;
     cursor.next.resize(batch.cursor.next.len(), 1);
     Ok(cursor)

@@ -45,11 +45,7 @@ impl Scanner {
         }
     }
 
-    fn take_turn<'a>(
-        &mut self,
-        channels: &'a [Arc<Channel>],
-        newest: &Cursor,
-    ) -> Option<&'a Channel> {
+    fn take_turn<'a>(&mut self, channels: &'a [Arc<Channel>], newest: &Cursor) -> Option<&'a Channel> {
         let first = channels.partition_point(|one| Some(one.subscription.id) <= self.last_turn);
         let mut in_turn = channels[first..].iter().chain(&channels[..first]);
         let next = in_turn.find(|one| lag(one, newest).is_some())?;
@@ -59,9 +55,7 @@ impl Scanner {
 }
 
 fn least_behind<'a>(channels: &'a [Arc<Channel>], newest: &Cursor) -> Option<&'a Channel> {
-    let lags = channels
-        .iter()
-        .filter_map(|one| Some((lag(one, newest)?, &**one)));
+    let lags = channels.iter().filter_map(|one| Some((lag(one, newest)?, &**one)));
     lags.min_by_key(|(lag, _)| *lag).map(|(_, nearest)| nearest)
 }
 

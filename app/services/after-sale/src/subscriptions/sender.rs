@@ -102,17 +102,10 @@ impl Workers {
                 None => self.start(present.clone()),
             }
         }
-        let count =
-            |has: fn(&Subscription) -> bool| subscriptions.values().filter(|one| has(one)).count();
+        let count = |has: fn(&Subscription) -> bool| subscriptions.values().filter(|one| has(one)).count();
         let counts = [
-            (
-                "active",
-                count(|one| one.is_enabled() && one.retry.is_none()),
-            ),
-            (
-                "failing",
-                count(|one| one.is_enabled() && one.retry.is_some()),
-            ),
+            ("active", count(|one| one.is_enabled() && one.retry.is_none())),
+            ("failing", count(|one| one.is_enabled() && one.retry.is_some())),
             ("disabled", total - count(Subscription::is_enabled)),
         ];
         for (kind, count) in counts {
@@ -122,10 +115,7 @@ impl Workers {
                 .get_or_create(&Kind { kind })
                 .set(count as i64);
         }
-        self.running
-            .values()
-            .map(|running| running.channel.clone())
-            .collect()
+        self.running.values().map(|running| running.channel.clone()).collect()
     }
 
     fn start(&mut self, subscription: Arc<Subscription>) {
@@ -138,11 +128,7 @@ impl Workers {
             inbox.progress.attempts = previous.attempts;
             inbox.progress.dequeued = previous.dequeued;
         }
-        let worker = Worker::new(
-            self.context.clone(),
-            self.transport.clone(),
-            channel.clone(),
-        );
+        let worker = Worker::new(self.context.clone(), self.transport.clone(), channel.clone());
         let task = tokio::spawn(worker.run());
         self.running.insert(id, Running { channel, task });
     }
@@ -180,9 +166,7 @@ async fn commit_progress(context: &Context, channels: watch::Receiver<Channels>)
             .backend
             .propose_own_change(command, context.config.limits.deadline);
         match committed.await.map(|committed| committed.outcome) {
-            Ok(Ok(_)) => due
-                .iter()
-                .for_each(|(channel, report)| channel.lock().confirm(report)),
+            Ok(Ok(_)) => due.iter().for_each(|(channel, report)| channel.lock().confirm(report)),
             Ok(Err(error)) => tracing::warn!(%error, "the progress of webhooks was rejected"),
             Err(error) => tracing::debug!(%error, "the progress of webhooks is committed later"),
         }

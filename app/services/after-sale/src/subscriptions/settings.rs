@@ -26,10 +26,7 @@ pub(super) fn apply_change(
 ) -> Result<(), Problem> {
     if let Some(url) = change.url {
         if url.len() > URL_BYTES_MAX {
-            return Err(Problem::field(
-                "url",
-                format!("at most {URL_BYTES_MAX} characters"),
-            ));
+            return Err(Problem::field("url", format!("at most {URL_BYTES_MAX} characters")));
         }
         let checked = context.config.webhook_destinations.check_url(&url);
         checked.map_err(|detail| Problem::field("url", detail))?;
@@ -40,25 +37,16 @@ pub(super) fn apply_change(
         }
     }
     if let Some(description) = change.description {
-        if description.chars().count() > DESCRIPTION_CHARS_MAX
-            || description.contains(char::is_control)
-        {
-            let detail =
-                format!("at most {DESCRIPTION_CHARS_MAX} printable characters in one line");
+        if description.chars().count() > DESCRIPTION_CHARS_MAX || description.contains(char::is_control) {
+            let detail = format!("at most {DESCRIPTION_CHARS_MAX} printable characters in one line");
             return Err(Problem::field("description", detail));
         }
         settings.description = description;
     }
     if let Some(mut types) = change.types {
         at_most("types", types.len(), TYPES_MAX)?;
-        if let Some(index) = types
-            .iter()
-            .position(|name| FactType::named(name).is_none())
-        {
-            return Err(Problem::field(
-                format!("types[{index}]"),
-                "no such type of fact",
-            ));
+        if let Some(index) = types.iter().position(|name| FactType::named(name).is_none()) {
+            return Err(Problem::field(format!("types[{index}]"), "no such type of fact"));
         }
         types.sort();
         types.dedup();
@@ -68,14 +56,11 @@ pub(super) fn apply_change(
         // The filter may still name an event that was deleted.
         let is_own = |event: &EventId| {
             let known = context.any_event(*event);
-            settings.event == Some(*event)
-                || known.is_some_and(|known| known.organizer() == house.0)
+            settings.event == Some(*event) || known.is_some_and(|known| known.organizer() == house.0)
         };
         let event = text::parse_event(&id).filter(is_own);
         if event.is_none() && !id.is_empty() {
-            return Err(
-                Problem::new(Code::EVENT_UNKNOWN, "the house has no such event").at("event_id"),
-            );
+            return Err(Problem::new(Code::EVENT_UNKNOWN, "the house has no such event").at("event_id"));
         }
         settings.event = event;
     }

@@ -43,9 +43,7 @@ pub(super) fn signatures(
 ) -> String {
     let content = [format!("{id}.{}.", now.0 / 1_000).as_bytes(), body].concat();
     let previous = subscription.previous_secrets.iter().rev();
-    let previous = previous
-        .filter(|old| now < old.expires_at)
-        .map(|old| old.generation);
+    let previous = previous.filter(|old| now < old.expires_at).map(|old| old.generation);
     let sign = |generation| {
         let secret = secret(root, subscription, generation);
         match subscription.scheme {
@@ -53,11 +51,8 @@ pub(super) fn signatures(
             Scheme::Ed25519 => {
                 let key = SigningKey::from_bytes(&secret);
                 let endpoint = format!("{}.", text::id(subscription.id.0));
-                let hash = Sha256::new_with_prefix(endpoint)
-                    .chain_update(&content)
-                    .finalize();
-                let [v1a, v2a] = [&content[..], &hash[..]]
-                    .map(|signed| STANDARD.encode(key.sign(signed).to_bytes()));
+                let hash = Sha256::new_with_prefix(endpoint).chain_update(&content).finalize();
+                let [v1a, v2a] = [&content[..], &hash[..]].map(|signed| STANDARD.encode(key.sign(signed).to_bytes()));
                 format!("v1a,{v1a} v2a,{v2a}")
             }
         }

@@ -34,8 +34,5 @@ pub enum WebhookError {
 pub trait WebhookTransport: Send + Sync + 'static {
     /// Sends a request at most once, and follows no redirect. The caller drops the future after
     /// [`ATTEMPT_DEADLINE`](base::config::destinations::ATTEMPT_DEADLINE).
-    fn post<'a>(
-        &'a self,
-        request: &'a WebhookRequest,
-    ) -> BoxFuture<'a, Result<WebhookAnswer, WebhookError>>;
+    fn post<'a>(&'a self, request: &'a WebhookRequest) -> BoxFuture<'a, Result<WebhookAnswer, WebhookError>>;
 }

@@ -2,8 +2,7 @@
 
 use api_types::problem::Problem;
 use api_types::subscriptions::{
-    DeliveryAttempt, DeliveryOutcome, SignatureScheme, SubscriptionSecret, SubscriptionStatus,
-    SubscriptionView,
+    DeliveryAttempt, DeliveryOutcome, SignatureScheme, SubscriptionSecret, SubscriptionStatus, SubscriptionView,
 };
 use base::Context;
 use catalogue::deliveries::{Attempt, AttemptOutcome, FeedPosition};
@@ -31,10 +30,7 @@ pub(super) fn position_of(cursor: &Cursor) -> FeedPosition {
     }
 }
 
-pub(super) fn subscription_view(
-    context: &Context,
-    subscription: &Subscription,
-) -> Result<SubscriptionView, Problem> {
+pub(super) fn subscription_view(context: &Context, subscription: &Subscription) -> Result<SubscriptionView, Problem> {
     let (settings, retry) = (&subscription.settings, subscription.retry);
     let has_lost_admin = receiver::has_lost_its_admin(context, subscription);
     let enabled = subscription.is_enabled() && !has_lost_admin;

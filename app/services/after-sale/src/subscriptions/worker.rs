@@ -38,11 +38,7 @@ pub(super) struct Worker {
 }
 
 impl Worker {
-    pub fn new(
-        context: Context,
-        transport: Arc<dyn WebhookTransport>,
-        channel: Arc<Channel>,
-    ) -> Self {
+    pub fn new(context: Context, transport: Arc<dyn WebhookTransport>, channel: Arc<Channel>) -> Self {
         let (now, retry) = (context.backend.now(), channel.subscription.retry);
         let pause_ms = retry.map_or(0, |retry| retry.next_at.0.saturating_sub(now.0));
         let attempted = channel.lock().progress.dequeued.iter().copied().collect();
@@ -61,14 +57,10 @@ impl Worker {
             let queued = &subscription.queued;
             self.attempted
                 .retain(|id| queued.iter().any(|message| message.id == *id));
-            let waiting = queued
-                .iter()
-                .find(|message| !self.attempted.contains(&message.id));
+            let waiting = queued.iter().find(|message| !self.attempted.contains(&message.id));
             match (waiting.copied(), self.first_item()) {
                 (Some(message), _) => self.send_queued(&subscription, message).await,
-                (None, Some(item)) if self.due <= Instant::now() => {
-                    self.deliver(&subscription, &item).await
-                }
+                (None, Some(item)) if self.due <= Instant::now() => self.deliver(&subscription, &item).await,
                 (None, Some(_)) => tokio::select! {
                     biased;
                     () = sleep_until(self.due) => {}
@@ -103,18 +95,14 @@ impl Worker {
                     return;
                 }
             },
-            Item::Gap { kind, resume } => {
-                Some(Payload::gap(context, subscription.id, kind, resume))
-            }
+            Item::Gap { kind, resume } => Some(Payload::gap(context, subscription.id, kind, resume)),
         };
         let Some(payload) = payload else {
             return self.channel.lock().pass_first();
         };
         let earlier = self.channel.lock().progress.retry;
         let number = earlier.map_or(1, |retry| retry.failures.saturating_add(1));
-        let (attempt, answer) = self
-            .post(subscription, payload, context.random_id(), number)
-            .await;
+        let (attempt, answer) = self.post(subscription, payload, context.random_id(), number).await;
 
         // Under one lock, so that a report with the attempt also has its consequences.
         let (now, mut inbox) = (context.backend.now(), self.channel.lock());
@@ -175,10 +163,7 @@ impl Worker {
         let line = read_fact(context, fact).await.ok().flatten();
         let line = line.filter(|line| scope.contains(context, line));
         let payload = match line {
-            Some(line) => Payload::fact(context, fact.group, &line)
-                .await
-                .ok()
-                .flatten(),
+            Some(line) => Payload::fact(context, fact.group, &line).await.ok().flatten(),
             None => None,
         };
         match payload {
@@ -224,17 +209,11 @@ impl Worker {
         };
         let answer = answer.unwrap_or(Err(WebhookError::Timeout));
         let (outcome, kind) = match &answer {
-            Ok(answer) if (200..300).contains(&answer.status) => {
-                (AttemptOutcome::Delivered, "delivered")
-            }
+            Ok(answer) if (200..300).contains(&answer.status) => (AttemptOutcome::Delivered, "delivered"),
             Ok(_) => (AttemptOutcome::Rejected, "rejected"),
             Err(WebhookError::Timeout) => (AttemptOutcome::Timeout, "timeout"),
-            Err(WebhookError::ConnectionFailed) => {
-                (AttemptOutcome::ConnectionFailed, "connection_failed")
-            }
-            Err(WebhookError::DestinationRefused) => {
-                (AttemptOutcome::DestinationRefused, "destination_refused")
-            }
+            Err(WebhookError::ConnectionFailed) => (AttemptOutcome::ConnectionFailed, "connection_failed"),
+            Err(WebhookError::DestinationRefused) => (AttemptOutcome::DestinationRefused, "destination_refused"),
         };
         self.context
             .metrics

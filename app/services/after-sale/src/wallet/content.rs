@@ -31,10 +31,7 @@ const INTERVAL_MS_MAX: u64 = 24 * 3_600_000;
 const INTERVALS_MAX: usize = 32;
 
 /// A ticket in its buyer's language.
-pub async fn content(
-    context: &Context,
-    found: &FoundTicket,
-) -> Result<(Ticket, Language), Problem> {
+pub async fn content(context: &Context, found: &FoundTicket) -> Result<(Ticket, Language), Problem> {
     let view = describe(context, found, false).await?;
     let (ticket, record) = (&found.ticket, &found.record);
     // Buyers with a token of another issuer have no profile here.
@@ -55,11 +52,7 @@ pub async fn content(
         },
         Some(place) => Place {
             door: place.entrance,
-            label: Some(chair_name(
-                &place.row_label,
-                &place.seat_label,
-                [t.row, t.seat],
-            )),
+            label: Some(chair_name(&place.row_label, &place.seat_label, [t.row, t.seat])),
             section: place.block,
             row: Some(place.row_label),
             seat: Some(place.seat_label),
@@ -80,16 +73,10 @@ pub async fn content(
         type_label(language, view.ticket_type.map(label), view.complimentary)
     };
     let is_test = context.read(ticket.order.home(), |ledger, _| {
-        ledger
-            .order(ticket.order)
-            .is_some_and(|it| ledger.is_test_order(it))
+        ledger.order(ticket.order).is_some_and(|it| ledger.is_test_order(it))
     })?;
     let test = is_test.then(|| t.test_ticket.to_owned());
-    let kind: Vec<String> = test
-        .into_iter()
-        .chain(view.area.map(label))
-        .chain(kind)
-        .collect();
+    let kind: Vec<String> = test.into_iter().chain(view.area.map(label)).chain(kind).collect();
     let days: Vec<String> = view.days.into_iter().map(|day| label(day.name)).collect();
     let content = Ticket {
         id: text::id(ticket.id.0),
@@ -130,11 +117,7 @@ fn intervals(details: &EventDetails, schedule: &Schedule<'_>) -> Option<Vec<[Str
         starts.map(move |from| [from, end.0.min(from + INTERVAL_MS_MAX)].map(time))
     });
     let parts: Vec<_> = parts.take(INTERVALS_MAX + 1).collect();
-    Some(if parts.len() > INTERVALS_MAX {
-        Vec::new()
-    } else {
-        parts
-    })
+    Some(if parts.len() > INTERVALS_MAX { Vec::new() } else { parts })
 }
 
 /// The holder's options for transfer, return and resale. Without the order, only the organizer's own policy is known.
@@ -164,15 +147,10 @@ fn event(context: &Context, record: &EventRecord, language: Language, rules: Str
     let site = shop.url_of(record.organizer).unwrap_or_default();
     let links = absolute_legal_links(context, brand.as_ref(), language);
     let link = |page: LegalPage| {
-        let link = links
-            .iter()
-            .find(|(title, _)| *title == page.title(language));
+        let link = links.iter().find(|(title, _)| *title == page.title(language));
         link.map(|(_, address)| address.trim_start_matches("mailto:").to_owned())
     };
-    let terms: Vec<String> = [Some(rules), link(LegalPage::Terms)]
-        .into_iter()
-        .flatten()
-        .collect();
+    let terms: Vec<String> = [Some(rules), link(LegalPage::Terms)].into_iter().flatten().collect();
     Event {
         id: text::id(record.plan.event.0),
         name: event_name(record, language).to_owned(),
@@ -188,10 +166,7 @@ fn event(context: &Context, record: &EventRecord, language: Language, rules: Str
             "" => WalletTexts::of(language).terms_in_shop.to_owned(),
             site => {
                 let event = text::id(record.plan.event.0);
-                format!(
-                    "{} {site}/e/{event}",
-                    WalletTexts::of(language).terms_in_shop
-                )
+                format!("{} {site}/e/{event}", WalletTexts::of(language).terms_in_shop)
             }
         },
         contact: link(LegalPage::Contact).unwrap_or_default(),
@@ -202,9 +177,7 @@ fn event(context: &Context, record: &EventRecord, language: Language, rules: Str
 /// A logo cannot have a backing in a wallet, so the whole pass takes that colour.
 fn colours(brand: Option<&Brand>) -> Colours {
     let ground = brand.and_then(Brand::colour).unwrap_or(Colour::DARK);
-    let ground = brand
-        .and_then(|it| it.logo_backing(ground))
-        .unwrap_or(ground);
+    let ground = brand.and_then(|it| it.logo_backing(ground)).unwrap_or(ground);
     Colours {
         ground: ground.0,
         text: ground.text().0,

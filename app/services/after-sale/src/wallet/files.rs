@@ -62,9 +62,7 @@ pub async fn apple_passes(
     let (found, record, holder) = find_with_tickets(context, id, caller).await?;
     check_delivered(context, caller, found.id(), &record)?;
     let tickets = match &found {
-        FoundOrder::Open(order) if order.phase() == OrderPhase::Paid => {
-            held_tickets(context, order, holder)?
-        }
+        FoundOrder::Open(order) if order.phase() == OrderPhase::Paid => held_tickets(context, order, holder)?,
         _ => Vec::new(),
     };
     let mut prepared = Vec::with_capacity(tickets.len());
@@ -88,21 +86,14 @@ pub async fn apple_passes(
     let prepared = prepared.take(BUNDLE_PASSES_MAX).collect();
     let mut files = download(context, pictures, caller, prepared).await?;
     match files.len() {
-        0 => Err(Problem::new(
-            Code::NOT_PAID,
-            "the order has no valid tickets",
-        )),
+        0 => Err(Problem::new(Code::NOT_PAID, "the order has no valid tickets")),
         1 => Ok(ApplePasses::Single(files.remove(0))),
         _ => Ok(ApplePasses::Bundle(apple::bundle(files))),
     }
 }
 
 /// The link that adds a valid ticket to Google Wallet.
-pub async fn google_link(
-    context: &Context,
-    caller: &Caller,
-    id: &str,
-) -> Result<WalletLink, Problem> {
+pub async fn google_link(context: &Context, caller: &Caller, id: &str) -> Result<WalletLink, Problem> {
     let found = find_visible(context, caller, id, Task::Customers).await?;
     check_delivered(context, caller, found.ticket.order, &found.record)?;
     let ticket = UnsignedPass::new(context, &found).await?.valid()?;
@@ -112,9 +103,7 @@ pub async fn google_link(
         let account = google_wallet(&context)?;
         let shop = context.config.shop.url_of(ticket.record.organizer);
         let shop = shop.filter(|url| url.starts_with("https://"));
-        let logo = context
-            .house_of(&ticket.record)
-            .and_then(|house| house.logo);
+        let logo = context.house_of(&ticket.record).and_then(|house| house.logo);
         let origin = shop.and_then(Origin::parse).map(|it| it.to_string());
         let logo = shop.zip(logo);
         let logo = logo.map(|(shop, logo)| format!("{shop}/api/v1/pictures/{}", text::id(logo.0)));
@@ -168,11 +157,7 @@ impl UnsignedPass {
             holder: String::new(),
             ..self.content
         };
-        Self {
-            content,
-            token,
-            ..self
-        }
+        Self { content, token, ..self }
     }
 
     /// A hash of the pass's content. It is compared only within one process.
@@ -243,19 +228,14 @@ fn signing(
         let translations: Vec<_> = Language::all()
             .map(|language| (language.code(), labels(language)))
             .collect();
-        let translations: Vec<_> = translations
-            .iter()
-            .map(|(code, labels)| (*code, labels))
-            .collect();
+        let translations: Vec<_> = translations.iter().map(|(code, labels)| (*code, labels)).collect();
         let shop = context.config.shop.public_url.as_deref();
         // Phones accept no other service.
         let shop = shop.filter(|url| url.starts_with("https://"));
         let service = shop.map(|url| format!("{url}{UPDATES}"));
         let file = |ticket: &UnsignedPass| {
             let colours = ticket.content.event.colours;
-            let logo = context
-                .house_of(&ticket.record)
-                .and_then(|house| house.logo);
+            let logo = context.house_of(&ticket.record).and_then(|house| house.logo);
             let read = |logo| context.loaded_document(logo);
             let design = apple::Design {
                 labels: &labels(ticket.language),

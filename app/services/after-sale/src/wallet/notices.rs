@@ -97,11 +97,7 @@ fn changed(
 }
 
 /// Whether the next notices can be sent now.
-async fn send(
-    context: &Context,
-    pushes: &dyn PassPushes,
-    changed: BTreeMap<WalletDeviceId, Changed>,
-) -> bool {
+async fn send(context: &Context, pushes: &dyn PassPushes, changed: BTreeMap<WalletDeviceId, Changed>) -> bool {
     let told = changed
         .into_iter()
         .map(|(device, phone)| tell(context, pushes, device, phone));
@@ -164,9 +160,7 @@ pub fn content_hash(context: &Context, ticket: TicketId) -> Result<Option<u64>, 
     };
     let details = &record.details;
     let (profile, answers) = read_people(&*context.backend, |people, _| {
-        let profile = people
-            .person(ticket.buyer)
-            .map(|person| person.sealed_profile());
+        let profile = people.person(ticket.buyer).map(|person| person.sealed_profile());
         let answers = people.answers(ticket.buyer, ticket.order);
         (profile, answers.map(|answers| answers.content.clone()))
     });
@@ -196,10 +190,7 @@ pub fn content_hash(context: &Context, ticket: TicketId) -> Result<Option<u64>, 
         answers.as_deref().unwrap_or_default(),
     ];
     let translations = details.translations.iter().flat_map(|it| &it.translations);
-    for text in texts
-        .into_iter()
-        .chain(translations.map(|it| it.text.as_bytes()))
-    {
+    for text in texts.into_iter().chain(translations.map(|it| it.text.as_bytes())) {
         hash.update((text.len() as u64).to_be_bytes());
         hash.update(text);
     }

@@ -63,8 +63,7 @@ pub async fn register(
     let push_token = Some(push_token).filter(|token| token.len() <= PUSH_TOKEN_CHARS_MAX);
     let push_token = push_token.and_then(text::parse_hex);
     let push_token = push_token.filter(|token| !token.is_empty());
-    let push_token =
-        push_token.ok_or_else(|| Problem::field("pushToken", "up to 400 hexadecimal digits"))?;
+    let push_token = push_token.ok_or_else(|| Problem::field("pushToken", "up to 400 hexadecimal digits"))?;
     let (ticket, device) = (found.ticket.id, context.pass_tokens.device(device));
     let known = read_people(&*context.backend, |people, _| {
         people.wallet_pass(device, ticket).is_some()
@@ -73,9 +72,7 @@ pub async fn register(
     let end = details.ends_at.or(details.starts_at);
     let now = context.backend.now();
     let [after_event, without_date] = KEPT_DAYS.map(|days| days * DAY_MS);
-    let until = end.map_or(now.plus_ms(without_date), |end| {
-        end.max(now).plus_ms(after_event)
-    });
+    let until = end.map_or(now.plus_ms(without_date), |end| end.max(now).plus_ms(after_event));
     let secrets = &context.config.people;
     let pass = WalletPass {
         person: found.ticket.buyer,
@@ -83,14 +80,8 @@ pub async fn register(
         shown: content_hash(context, ticket)?.unwrap_or_default(),
         until,
     };
-    let command = PeopleCommand::AddWalletPass {
-        device,
-        ticket,
-        pass,
-    };
-    context
-        .store_for(found.record.plan.event, None, command)
-        .await?;
+    let command = PeopleCommand::AddWalletPass { device, ticket, pass };
+    context.store_for(found.record.plan.event, None, command).await?;
     Ok(if known {
         Registration::Renewed
     } else {
@@ -99,11 +90,7 @@ pub async fn register(
 }
 
 /// Ends the push notifications about a pass that a device has removed.
-pub async fn unregister(
-    context: &Context,
-    credentials: PassCredentials<'_>,
-    device: &str,
-) -> Result<(), Problem> {
+pub async fn unregister(context: &Context, credentials: PassCredentials<'_>, device: &str) -> Result<(), Problem> {
     let (found, _) = authorize(context, credentials).await?;
     let command = PeopleCommand::RemoveWalletPass {
         device: context.pass_tokens.device(device),
@@ -125,9 +112,7 @@ pub async fn updated_passes(
     // As in `authorize`.
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(SYSTEM, deadline).await?;
-    let tickets: Vec<TicketId> = read_people(&*context.backend, |people, _| {
-        people.wallet_passes_on(device).collect()
-    });
+    let tickets: Vec<TicketId> = read_people(&*context.backend, |people, _| people.wallet_passes_on(device).collect());
     let mut shards: Vec<_> = tickets.iter().map(|ticket| ticket.shard()).collect();
     shards.sort_unstable();
     shards.dedup();
@@ -137,11 +122,7 @@ pub async fn updated_passes(
     let mut hash = Sha256::new();
     for ticket in &tickets {
         hash.update(ticket.0.to_be_bytes());
-        hash.update(
-            content_hash(context, *ticket)?
-                .unwrap_or_default()
-                .to_be_bytes(),
-        );
+        hash.update(content_hash(context, *ticket)?.unwrap_or_default().to_be_bytes());
     }
     let last_updated = text::hex(&hash.finalize()[..8]);
     if tickets.is_empty() || query.passes_updated_since.as_ref() == Some(&last_updated) {
@@ -180,10 +161,7 @@ pub async fn latest_pass(
         return Ok(None);
     };
     let file = sign(context, pictures, ticket).await?;
-    Ok(Some(LatestPass {
-        file,
-        last_modified,
-    }))
+    Ok(Some(LatestPass { file, last_modified }))
 }
 
 /// Logs the first error messages of a device at the level `debug`.
@@ -195,10 +173,7 @@ pub fn log(body: &DeviceLog) {
 }
 
 /// The ticket of a request, and the revision of its code that the device has.
-async fn authorize(
-    context: &Context,
-    credentials: PassCredentials<'_>,
-) -> Result<(FoundTicket, u16), Problem> {
+async fn authorize(context: &Context, credentials: PassCredentials<'_>) -> Result<(FoundTicket, u16), Problem> {
     check_type(context, credentials.pass_type)?;
     let unknown = || Problem::new(Code::TICKET_UNKNOWN, "no such ticket");
     let id = text::parse_ticket(credentials.serial_number).ok_or_else(unknown)?;
@@ -216,9 +191,6 @@ fn check_type(context: &Context, pass_type: &str) -> Result<(), Problem> {
     if certificate.pass_type() == pass_type {
         Ok(())
     } else {
-        Err(Problem::new(
-            Code::TICKET_UNKNOWN,
-            "no such type of tickets",
-        ))
+        Err(Problem::new(Code::TICKET_UNKNOWN, "no such type of tickets"))
     }
 }

@@ -46,11 +46,7 @@ pub(super) async fn restore(context: &Context, archived: &ArchivedEvent) -> Resu
     Ok(())
 }
 
-async fn restore_slice(
-    context: &Context,
-    open: &Arc<OpenArchive>,
-    shard: ShardId,
-) -> Result<(), Problem> {
+async fn restore_slice(context: &Context, open: &Arc<OpenArchive>, shard: ShardId) -> Result<(), Problem> {
     let (event, seal) = (open.record.plan.event, open.file.seal);
     let backend = &context.backend;
     // A shard that has not dropped the event yet never will after this.

@@ -66,20 +66,14 @@ async fn store_and_record(context: &Context, event: EventId, seal: u64) -> Resul
         outcome.map_err(rejections::problem)?;
     }
     let groups = context.shards_of(event)?.into_iter().chain([SYSTEM]);
-    let caught_up: Vec<_> = groups
-        .map(|it| context.backend.catch_up(it, DEADLINE))
-        .collect();
+    let caught_up: Vec<_> = groups.map(|it| context.backend.catch_up(it, DEADLINE)).collect();
     try_join_all(caught_up).await?;
     let (record, owned) = (context.event_or_phase(event)?, context.clone());
     let (file, contents) = calculate(move || encode(&owned, &record, seal)).await?;
     let blobs = context.backend.blobs();
     blobs.store(BlobKind::Archive, file, Copies::Three).await?;
     let (orders, contents) = (contents.orders, Box::new(contents));
-    let command = ArchiveCommand::Record {
-        event,
-        seal,
-        contents,
-    };
+    let command = ArchiveCommand::Record { event, seal, contents };
     change_catalogue(context, command).await?;
     tracing::info!(event = text::id(event.0), orders, "archived an event");
     let jobs = &context.metrics.archive_jobs;
@@ -88,11 +82,7 @@ async fn store_and_record(context: &Context, event: EventId, seal: u64) -> Resul
 }
 
 /// The file of a sealed event. It is decoded again and compared with the replicas.
-fn encode(
-    context: &Context,
-    record: &EventRecord,
-    seal: u64,
-) -> Result<(Bytes, Contents), Problem> {
+fn encode(context: &Context, record: &EventRecord, seal: u64) -> Result<(Bytes, Contents), Problem> {
     let event = record.plan.event;
     let state = MarkState::Sealed;
     let (own, mut shards) = (context.shards_of(event)?, Vec::new());
@@ -134,11 +124,7 @@ fn check_restorable(slice: &Ledger, event: EventId, seal: u64) -> Result<(), Pro
     let commands = proto::archive::restore_commands(slice, event, seal);
     let fits = |command| proto::encode_command(command).len() <= COMMAND_BYTES_MAX;
     let too_large = || Problem::new(Code::INTERNAL, "the event's plan is too large to restore");
-    commands
-        .iter()
-        .all(fits)
-        .then_some(())
-        .ok_or_else(too_large)
+    commands.iter().all(fits).then_some(()).ok_or_else(too_large)
 }
 
 fn contents(context: &Context, file: &EventFile, id: BlobId) -> Contents {
@@ -185,11 +171,7 @@ pub(super) async fn settle(context: &Context, event: EventId, seal: u64) -> Resu
     Ok(())
 }
 
-async fn propose_in_shards(
-    context: &Context,
-    event: EventId,
-    command: Command,
-) -> Result<Vec<Outcome>, Problem> {
+async fn propose_in_shards(context: &Context, event: EventId, command: Command) -> Result<Vec<Outcome>, Problem> {
     let propose = |shard| context.backend.propose(shard, command.clone(), DEADLINE);
     let proposals: Vec<_> = context.shards_of(event)?.into_iter().map(propose).collect();
     let committed = try_join_all(proposals).await?;
@@ -197,10 +179,7 @@ async fn propose_in_shards(
 }
 
 /// Returns the seal.
-pub(super) async fn change_catalogue(
-    context: &Context,
-    command: ArchiveCommand,
-) -> Result<u64, Problem> {
+pub(super) async fn change_catalogue(context: &Context, command: ArchiveCommand) -> Result<u64, Problem> {
     let command = CatalogueCommand::Archive(command);
     let committed = context.backend.propose_own_change(command, DEADLINE);
     match committed.await?.outcome.map_err(rejections::catalogue)? {

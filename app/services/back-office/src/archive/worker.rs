@@ -169,9 +169,7 @@ impl Worker<'_> {
         let backend = &*self.context.backend;
         let mut sealed = BTreeSet::new();
         for shard in backend.router().into_iter().flat_map(|it| it.shards()) {
-            match read(backend, shard, |it, _| {
-                it.sealed_events().collect::<Vec<_>>()
-            }) {
+            match read(backend, shard, |it, _| it.sealed_events().collect::<Vec<_>>()) {
                 Ok(events) => sealed.extend(events),
                 Err(error) => tracing::debug!(%error, "its leftover seals are found later"),
             }

@@ -11,10 +11,7 @@ use super::records::{Books, Entry, Record};
 use super::{booking, debits};
 
 /// It searches the orders of the house, so it must not run on the threads of requests.
-pub(super) fn views(
-    books: &Books,
-    entries: &[Record<Entry>],
-) -> Result<Vec<BankEntryView>, Problem> {
+pub(super) fn views(books: &Books, entries: &[Record<Entry>]) -> Result<Vec<BankEntryView>, Problem> {
     let references: Vec<Reference> = entries.iter().filter_map(awaited_order).collect();
     let orders = if references.is_empty() {
         Default::default()

@@ -35,23 +35,17 @@ pub(super) enum Standing {
 }
 
 /// With the price that is due or was paid, unless the order is over.
-pub(super) fn standing(
-    context: &Context,
-    id: OrderId,
-) -> Result<(Standing, Option<Money>), Problem> {
+pub(super) fn standing(context: &Context, id: OrderId) -> Result<(Standing, Option<Money>), Problem> {
     context.read(id.home(), |ledger, _| {
         let Some(order) = ledger.order(id) else {
             return (Standing::Over, None);
         };
         let attempt = ledger.attempt(id, order.attempts);
-        let transfer = attempt.filter(|it| {
-            Till::parse(&it.reference).is_some_and(|till| till.way == OfficeWay::Transfer)
-        });
+        let transfer =
+            attempt.filter(|it| Till::parse(&it.reference).is_some_and(|till| till.way == OfficeWay::Transfer));
         let standing = match (order.phase(), transfer) {
             (OrderPhase::Opening | OrderPhase::Held, _) => Standing::Payable,
-            (OrderPhase::Paying | OrderPhase::InDoubt | OrderPhase::AwaitingBuyer, _) => {
-                Standing::InPayment
-            }
+            (OrderPhase::Paying | OrderPhase::InDoubt | OrderPhase::AwaitingBuyer, _) => Standing::InPayment,
             (OrderPhase::Closed(_), _) => Standing::Over,
             (_, Some(_)) => {
                 let attempt = order.attempts;
@@ -65,11 +59,7 @@ pub(super) fn standing(
 }
 
 /// Notes an order and its price in an entry.
-pub(super) fn relate(
-    context: &Context,
-    entry: &mut Record<Entry>,
-    order: &Order,
-) -> Result<Standing, Problem> {
+pub(super) fn relate(context: &Context, entry: &mut Record<Entry>, order: &Order) -> Result<Standing, Problem> {
     let (standing, price) = standing(context, order.id)?;
     let event = context.event(order.event)?;
     entry.link(order);
@@ -85,9 +75,7 @@ pub(super) fn relate_to_reversal(
     claim: &OrderBankState,
     order: OrderId,
 ) -> Result<bool, Problem> {
-    let mut all = context.read(order.home(), |ledger, _| {
-        posting::charged_back(ledger, order)
-    })?;
+    let mut all = context.read(order.home(), |ledger, _| posting::charged_back(ledger, order))?;
     // For an order that was recorded by hand, an earlier payment is the one that was taken back.
     let is_further = claim.is_taken || entry.day >= claim.reversed_on;
     all.retain(|(id, _)| is_further && !claim.restored.contains(id));
@@ -109,11 +97,7 @@ pub(super) fn compare(entry: &Entry) -> Option<BankReason> {
 }
 
 /// The reason why a payment cannot pay its related order now; `None` if it can.
-pub(super) fn obstacle(
-    entry: &Entry,
-    claim: &OrderBankState,
-    standing: Standing,
-) -> Option<BankReason> {
+pub(super) fn obstacle(entry: &Entry, claim: &OrderBankState, standing: Standing) -> Option<BankReason> {
     match standing {
         _ if claim.is_taken => Some(BankReason::Repeated),
         // An online payment in progress can still fail, so the booking stays unfinished until it is decided.
@@ -135,9 +119,7 @@ pub(super) fn begin(entry: &mut Record<Entry>, claim: &mut Record<OrderBankState
             known.amount = known.amount.saturating_sub(missing);
             known.is_short |= missing > 0;
         }
-        None => {
-            (known.amount, known.day, known.is_short) = (price - missing, payment.day, missing > 0)
-        }
+        None => (known.amount, known.day, known.is_short) = (price - missing, payment.day, missing > 0),
     }
     (known.is_taken, known.has_debit, known.debits) = (true, false, None);
     if payment.restores.is_none() || known.price.is_none() {
@@ -164,9 +146,7 @@ pub(super) async fn finish(
         return Ok(Vec::new());
     }
     books.catch_up().await?;
-    let paid = entries
-        .iter_mut()
-        .map(|entry| Box::pin(pay_order(books, audit, entry)));
+    let paid = entries.iter_mut().map(|entry| Box::pin(pay_order(books, audit, entry)));
     let obstacles: Result<Vec<_>, Problem> = join_all(paid).await.into_iter().collect();
     let (obstacles, mut records, mut bookings) = (obstacles?, Vec::new(), BTreeMap::new());
     books.catch_up().await?;
@@ -183,8 +163,7 @@ pub(super) async fn finish(
                 payments::add(books, &mut bookings, entry, order)?;
                 let content = &mut entry.content;
                 let price = content.price.as_ref().map_or(0, |price| price.amount);
-                (content.rest, content.reason) =
-                    (content.rest.saturating_sub(price), BankReason::Excess);
+                (content.rest, content.reason) = (content.rest.saturating_sub(price), BankReason::Excess);
                 if content.rest == 0 {
                     entry.close();
                 }

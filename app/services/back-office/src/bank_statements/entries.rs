@@ -27,11 +27,7 @@ use super::records::{Books, Entry, Record, Transfer, unknown};
 use super::shortfall;
 use super::unconfirmed::{self, Unconfirmed};
 
-pub async fn show(
-    context: &Context,
-    caller: Caller,
-    chosen: ChosenHouse,
-) -> Result<BankOverview, Problem> {
+pub async fn show(context: &Context, caller: Caller, chosen: ChosenHouse) -> Result<BankOverview, Problem> {
     let books = Books::of(context, &caller, chosen, &[]).await?;
     let overview = |books: &Books| {
         let mut entries = books.open::<Entry>()?;
@@ -59,12 +55,10 @@ pub(crate) fn alert(context: &Context, house: HouseId) -> Result<Option<BankAler
         let sum = unmatched.entry(&entry.currency).or_default();
         *sum = sum.saturating_add_unsigned(entry.rest);
     }
-    let unmatched = unmatched
-        .into_iter()
-        .map(|(currency, amount)| SeasonRevenue {
-            currency: currency.to_owned(),
-            amount,
-        });
+    let unmatched = unmatched.into_iter().map(|(currency, amount)| SeasonRevenue {
+        currency: currency.to_owned(),
+        amount,
+    });
     Ok((!entries.is_empty()).then(|| BankAlert {
         count: entries.len() as u64,
         unmatched: unmatched.collect(),
@@ -94,10 +88,7 @@ pub async fn resolve(
         }
         return notice.dismiss(&books, &audit).await;
     }
-    if let Some(hold) = books
-        .get::<Unconfirmed>(id)?
-        .filter(|it| it.content.is_open)
-    {
+    if let Some(hold) = books.get::<Unconfirmed>(id)?.filter(|it| it.content.is_open) {
         if request.action != BankAction::Dismiss {
             return Err(Problem::field("action", "`dismiss`, for a hold"));
         }
@@ -105,23 +96,18 @@ pub async fn resolve(
         rights.require_in(Task::People, books.house)?;
         return Box::pin(unconfirmed::confirm(&books, &audit, hold)).await;
     }
-    let logged = |action, amount: Money| {
-        Some(audit.entry(context, action, format!("{} amount {amount}", text::id(id))))
-    };
+    let logged =
+        |action, amount: Money| Some(audit.entry(context, action, format!("{} amount {amount}", text::id(id))));
     let Some(mut entry) = books.get::<Entry>(id)?.filter(|it| it.content.rest > 0) else {
-        let transfer = books.get(id)?.filter(|it: &Record<Transfer>| {
-            it.content.is_open && request.action == BankAction::Dismiss
-        });
+        let transfer = books
+            .get(id)?
+            .filter(|it: &Record<Transfer>| it.content.is_open && request.action == BankAction::Dismiss);
         let mut transfer = transfer.ok_or_else(unknown)?;
-        context
-            .rights(&caller)
-            .require_in(Task::People, books.house)?;
+        context.rights(&caller).require_in(Task::People, books.house)?;
         books.catch_up_orders().await?;
         // Without its file, it is listed as a debit if the bank makes it after all.
         if transfer.content.file.take().is_some()
-            && files::held_by_debits(&books, vec![transfer.clone()])
-                .await?
-                .is_empty()
+            && files::held_by_debits(&books, vec![transfer.clone()]).await?.is_empty()
         {
             return Err(unknown());
         }
@@ -140,21 +126,12 @@ pub async fn resolve(
         return Err(Problem::field("action", "one of the entry's `actions`"));
     }
     if entry.content.reason == BankReason::Reversal {
-        let name = request
-            .order
-            .filter(|_| request.action != BankAction::Dismiss);
+        let name = request.order.filter(|_| request.action != BankAction::Dismiss);
         let order = match name {
             Some(name) => Some(find_order(&books, &caller, name.trim()).await?),
             None => None,
         };
-        let resolved = debits::resolve(
-            &books,
-            &audit,
-            entry,
-            request.action,
-            order,
-            request.unrelated,
-        );
+        let resolved = debits::resolve(&books, &audit, entry, request.action, order, request.unrelated);
         return Box::pin(resolved).await;
     }
     let (amount, mut records) = (Money(entry.content.rest), Vec::new());
@@ -167,13 +144,8 @@ pub async fn resolve(
         }
         // The other two are only offered for the debits above.
         BankAction::Dismiss | BankAction::Reverse | BankAction::Refund => {
-            let is_spare =
-                [BankReason::Repeated, BankReason::Excess].contains(&entry.content.reason);
-            records.extend(note_spare(
-                &books,
-                entry.order.filter(|_| is_spare),
-                amount,
-            )?);
+            let is_spare = [BankReason::Repeated, BankReason::Excess].contains(&entry.content.reason);
+            records.extend(note_spare(&books, entry.order.filter(|_| is_spare), amount)?);
             "bank.dismiss"
         }
     };
@@ -183,11 +155,7 @@ pub async fn resolve(
 }
 
 /// Notes money that an order has had too much, so that its return by hand does not count as a refund of the order.
-fn note_spare(
-    books: &Books,
-    order: Option<OrderId>,
-    amount: Money,
-) -> Result<Option<BankRecord>, Problem> {
+fn note_spare(books: &Books, order: Option<OrderId>, amount: Money) -> Result<Option<BankRecord>, Problem> {
     let Some(order) = order else {
         return Ok(None);
     };
@@ -197,11 +165,7 @@ fn note_spare(
 }
 
 /// A clerk may have recorded the payment on the order's page since the import. The entry then gets that reason, and a second decision.
-async fn refuse_if_recorded(
-    books: &Books,
-    caller: &Caller,
-    entry: &mut Record<Entry>,
-) -> Result<(), Problem> {
+async fn refuse_if_recorded(books: &Books, caller: &Caller, entry: &mut Record<Entry>) -> Result<(), Problem> {
     let reference = entry.content.reference.clone();
     let Some(reference) = reference.filter(|_| entry.content.reason != BankReason::Recorded) else {
         return Ok(());
@@ -230,20 +194,14 @@ async fn book(
     books.catch_up_orders().await?;
     if !entry.is_being_booked() {
         let name = request.order.or(entry.content.reference.clone());
-        let name =
-            name.ok_or_else(|| Problem::field("order", "an order's id or payment reference"))?;
+        let name = name.ok_or_else(|| Problem::field("order", "an order's id or payment reference"))?;
         let order = find_order(books, &audit.caller, name.trim()).await?;
         let mut claim = books.claim(order.id)?;
         // The erasure of the earlier order's buyer has to go on reaching the entry.
         let earlier = entry.order.filter(|it| *it != order.id);
         let mention = earlier.and_then(|it| entry.mention(books, entry.person(), it));
         let standing = booking::relate(&books.context, &mut entry, &order)?;
-        let restores = booking::relate_to_reversal(
-            &books.context,
-            &mut entry.content,
-            &claim.content,
-            order.id,
-        )?;
+        let restores = booking::relate_to_reversal(&books.context, &mut entry.content, &claim.content, order.id)?;
         match standing {
             _ if restores => {}
             Standing::Over => return Err(refusal(BankReason::Late)),
@@ -257,8 +215,7 @@ async fn book(
                 return Err(refusal(BankReason::Short).with("price", json!(entry.content.price)));
             }
             Some(BankReason::Short) => {
-                instalments =
-                    Box::pin(shortfall::accept(books, &mut entry, order.id, standing)).await?;
+                instalments = Box::pin(shortfall::accept(books, &mut entry, order.id, standing)).await?;
             }
             _ => {}
         }
@@ -302,10 +259,7 @@ fn refusal(reason: BankReason) -> Problem {
             Code::BANK_ENTRY_CHANGED,
             "nothing was booked; a debit for the order was imported meanwhile",
         ),
-        BankReason::Short => (
-            Code::PAYMENT_SHORT,
-            "nothing was booked; the order costs more",
-        ),
+        BankReason::Short => (Code::PAYMENT_SHORT, "nothing was booked; the order costs more"),
         BankReason::Currency => {
             return Problem::field("order", "an order in the currency of the entry");
         }

@@ -7,9 +7,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use api_types::bank::{
-    BankParty, BankReason, HeldReason, LISTED_MAX, PayoutFileView, PayoutTransferView,
-};
+use api_types::bank::{BankParty, BankReason, HeldReason, LISTED_MAX, PayoutFileView, PayoutTransferView};
 use api_types::orders::{Price, currency};
 use api_types::problem::{Code, Problem};
 use bank::{CreditTransfer, Obstacle, TransferFile};
@@ -53,13 +51,7 @@ struct Waiting {
     unconfirmed: Option<u128>,
 }
 
-fn new_transfer<T>(
-    id: u128,
-    amount: Money,
-    is_debt: bool,
-    source: &Record<T>,
-    reference: &str,
-) -> Record<Transfer> {
+fn new_transfer<T>(id: u128, amount: Money, is_debt: bool, source: &Record<T>, reference: &str) -> Record<Transfer> {
     let content = Transfer {
         cents: amount.0,
         is_debt,
@@ -105,9 +97,7 @@ struct Debited<'a>(BTreeSet<&'a str>);
 impl<'a> Debited<'a> {
     /// `entries` are the open ones.
     fn of(entries: &'a [Record<Entry>]) -> Self {
-        let debits = entries
-            .iter()
-            .filter(|it| it.content.reason == BankReason::Reversal);
+        let debits = entries.iter().filter(|it| it.content.reason == BankReason::Reversal);
         Self(debits.map(|it| it.party.iban.as_str()).collect())
     }
 
@@ -181,18 +171,12 @@ impl Payouts {
         Self::load_for(books, Debtor::of(books).ok().as_ref(), entries)
     }
 
-    fn load_for(
-        books: &Books,
-        debtor: Option<&Debtor>,
-        entries: &[Record<Entry>],
-    ) -> Result<Self, Problem> {
+    fn load_for(books: &Books, debtor: Option<&Debtor>, entries: &[Record<Entry>]) -> Result<Self, Problem> {
         let transfers = books.open::<Transfer>()?.into_iter();
         let (filed, stored): (Vec<_>, Vec<_>) = transfers.partition(|it| it.content.file.is_some());
         let debts = stored.iter().filter(|it| it.content.is_debt);
         let begun: BTreeSet<_> = debts.map(|it| it.order).collect();
-        let due = refunds(books)?
-            .into_iter()
-            .filter(|it| !begun.contains(&it.order));
+        let due = refunds(books)?.into_iter().filter(|it| !begun.contains(&it.order));
         let (debited, mut waiting) = (Debited::of(entries), Vec::new());
         // These come first, because they block their files.
         for transfer in &filed {
@@ -206,11 +190,7 @@ impl Payouts {
                 });
             }
         }
-        for (transfer, is_stored) in stored
-            .into_iter()
-            .map(|it| (it, true))
-            .chain(due.map(|it| (it, false)))
-        {
+        for (transfer, is_stored) in stored.into_iter().map(|it| (it, true)).chain(due.map(|it| (it, false))) {
             let held = if debited.holds(books, &transfer)? {
                 Some(HeldReason::Reversal)
             } else {
@@ -263,20 +243,11 @@ fn refunds(books: &Books) -> Result<Vec<Record<Transfer>>, Problem> {
         for event in &events {
             for debt in debts::of_event(context, shard, event)? {
                 let claim = books.claim(debt.order)?;
-                let is_of_transfer = debt
-                    .ways
-                    .iter()
-                    .all(|way| *way == Some(OfficeWay::Transfer));
+                let is_of_transfer = debt.ways.iter().all(|way| *way == Some(OfficeWay::Transfer));
                 if is_of_transfer && claim.has_payee() && !claim.content.is_short {
                     // With 64 bits, the id is also that of the payout, and leads from the journal to the transfer.
                     let id = context.random_id() & u128::from(u64::MAX);
-                    transfers.push(new_transfer(
-                        id,
-                        debt.amount,
-                        true,
-                        &claim,
-                        &claim.party.text,
-                    ));
+                    transfers.push(new_transfer(id, debt.amount, true, &claim, &claim.party.text));
                 }
             }
         }
@@ -349,11 +320,7 @@ pub async fn create(
                     transfer.content.clerk = Some(caller.person.0);
                 }
                 // A clerk has paid the debt, or it has grown. The next file has what is still owed.
-                Err(problem)
-                    if [Code::NOTHING_OWED, Code::PRICE_CHANGED].contains(&problem.code()) =>
-                {
-                    transfer.close()
-                }
+                Err(problem) if [Code::NOTHING_OWED, Code::PRICE_CHANGED].contains(&problem.code()) => transfer.close(),
                 // A debit has been imported meanwhile, and the transfer is held back.
                 Err(problem) if problem.code() == Code::PAYMENT_SUSPENDED => continue,
                 // The payout may have been recorded, so the transfer stays in the list.
@@ -383,10 +350,7 @@ async fn store(
             let about = format!("{} amount {}", view.file_id, view.total.amount);
             audit.entry(&books.context, "bank.file_create", about)
         });
-        let records: Vec<_> = decided
-            .iter()
-            .map(|it| books.next(&mut it.clone()))
-            .collect();
+        let records: Vec<_> = decided.iter().map(|it| books.next(&mut it.clone())).collect();
         let conflict = match books.save(entry, records).await {
             Err(problem) if problem.code() == Code::BANK_ENTRY_CHANGED => problem,
             result => return result.map(|()| view),
@@ -403,22 +367,11 @@ async fn store(
 }
 
 /// The transfer's id makes a repetition harmless, whichever clerk sends it.
-async fn pay_out(
-    context: &Context,
-    audit: &AuditContext,
-    transfer: &Record<Transfer>,
-) -> Result<(), Problem> {
+async fn pay_out(context: &Context, audit: &AuditContext, transfer: &Record<Transfer>) -> Result<(), Problem> {
     let Some(order) = transfer.order.filter(|_| transfer.content.is_debt) else {
         return Ok(());
     };
-    let (_, event) = find_visible(
-        context,
-        &text::id(order.0),
-        &audit.caller,
-        Task::Orders,
-        true,
-    )
-    .await?;
+    let (_, event) = find_visible(context, &text::id(order.0), &audit.caller, Task::Orders, true).await?;
     let command = PayOut {
         order,
         clerk: audit.caller.person,
@@ -426,9 +379,7 @@ async fn pay_out(
         amount: Money(transfer.content.cents),
         way: Some(OfficeWay::Transfer),
     };
-    payout::commit(context, audit, &event, command, false)
-        .await
-        .map(drop)
+    payout::commit(context, audit, &event, command, false).await.map(drop)
 }
 
 /// The transfers of a file that is not marked as sent.
@@ -463,10 +414,7 @@ pub async fn download(
 ) -> Result<(String, String), Problem> {
     let books = Books::of(context, &caller, chosen, &[Task::People]).await?;
     let transfers = transfers_of(&books, text::parse_id(id).ok_or_else(unknown)?).await?;
-    let (id, at) = transfers
-        .first()
-        .and_then(|it| it.content.file)
-        .ok_or_else(unknown)?;
+    let (id, at) = transfers.first().and_then(|it| it.content.file).ok_or_else(unknown)?;
     let held = held_by_debits(&books, transfers.clone()).await?;
     if !held.is_empty() {
         return Err(blocked(&held));
@@ -506,11 +454,7 @@ pub async fn close(
     close_file(&books, &audit, text::parse_id(id).ok_or_else(unknown)?).await
 }
 
-pub(super) async fn close_file(
-    books: &Books,
-    audit: &AuditContext,
-    file: u128,
-) -> Result<(), Problem> {
+pub(super) async fn close_file(books: &Books, audit: &AuditContext, file: u128) -> Result<(), Problem> {
     let mut records = Vec::new();
     for mut transfer in transfers_of(books, file).await? {
         transfer.close();

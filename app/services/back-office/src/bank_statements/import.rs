@@ -28,11 +28,7 @@ const ROUNDS_MAX: usize = 8;
 type Results = BTreeMap<u128, BankEntryView>;
 
 /// Everything that can be checked before the file is received.
-pub async fn authorize(
-    context: &Context,
-    caller: &Caller,
-    chosen: ChosenHouse,
-) -> Result<Books, Problem> {
+pub async fn authorize(context: &Context, caller: &Caller, chosen: ChosenHouse) -> Result<Books, Problem> {
     let books = Books::of(context, caller, chosen, &[]).await?;
     books.require_no_repair()?;
     books.account().map(|_| books)
@@ -82,9 +78,7 @@ pub async fn import(
                 carry_out(&books, &audit, &budget, &mut plan, &mut results).await
             };
             match Box::pin(work).await {
-                Err(problem)
-                    if problem.code() == Code::BANK_ENTRY_CHANGED && rounds < ROUNDS_MAX =>
-                {
+                Err(problem) if problem.code() == Code::BANK_ENTRY_CHANGED && rounds < ROUNDS_MAX => {
                     continue;
                 }
                 result => result?,
@@ -135,12 +129,7 @@ async fn carry_out(
             room = room.saturating_sub(3 + step.mentions.len().min(100));
             room > 0
         };
-        let count = plan
-            .steps
-            .iter()
-            .take(STEPS_AT_ONCE)
-            .take_while(fits)
-            .count();
+        let count = plan.steps.iter().take(STEPS_AT_ONCE).take_while(fits).count();
         let (mut steps, mut records) = (Vec::from_iter(plan.steps.drain(..count)), Vec::new());
         for step in steps.iter_mut().filter(|step| step.is_changed) {
             for (buyer, order) in &step.mentions {
@@ -155,14 +144,8 @@ async fn carry_out(
         }
         books.save(None, records).await?;
         steps.retain(Step::is_reported);
-        let (mut bookings, listed): (Vec<_>, Vec<_>) = steps
-            .into_iter()
-            .partition(|step| step.entry.is_being_booked());
-        results.extend(
-            listed
-                .iter()
-                .map(|step| (step.entry.id, step.expected(books))),
-        );
+        let (mut bookings, listed): (Vec<_>, Vec<_>) = steps.into_iter().partition(|step| step.entry.is_being_booked());
+        results.extend(listed.iter().map(|step| (step.entry.id, step.expected(books))));
         let booked: Vec<_> = bookings.iter().map(|step| step.expected(books)).collect();
         let mut entries: Vec<_> = bookings.iter_mut().map(|step| &mut step.entry).collect();
         let obstacles = booking::finish(books, audit, &mut entries).await?;
@@ -203,8 +186,7 @@ fn report(plan: Plan, results: Results, lines: usize) -> BankImport {
             Some(_) => report.listed += 1,
         }
     }
-    let others =
-        report.booked + report.listed + report.unfinished + report.ignored + report.too_old;
+    let others = report.booked + report.listed + report.unfinished + report.ignored + report.too_old;
     report.known = lines.saturating_sub(others);
     report
         .entries

@@ -6,8 +6,7 @@ use api_types::bank::{BankImportQuery, BankParty, BankTable};
 use api_types::problem::{Code, Problem};
 pub(super) use bank::transfer_mark;
 use bank::{
-    Iban, Mapping, Reading, Reference, Statement, StatementError, StatementFile, Tables, shortened,
-    transfer_in,
+    Iban, Mapping, Reading, Reference, Statement, StatementError, StatementFile, Tables, shortened, transfer_in,
 };
 use jiff::tz::TimeZone;
 use ledger::Money;
@@ -62,8 +61,7 @@ impl Line {
         };
         let readings = spreadsheets::other_readings(lines);
         let parts = readings.iter().filter_map(|it| it.split_once('\n'));
-        let key =
-            |(name, text)| format!("{key_start} {}", words(&shortened(name, usize::MAX), text));
+        let key = |(name, text)| format!("{key_start} {}", words(&shortened(name, usize::MAX), text));
         parts.map(key).collect()
     }
 }
@@ -100,9 +98,9 @@ fn unreadable(error: StatementError) -> Problem {
         StatementError::NoHeader => refusal("no_header"),
         StatementError::Unconfirmed => refusal("unconfirmed"),
         StatementError::MappingIncomplete => refusal("mapping"),
-        StatementError::Value { number, value, .. } => refusal("value")
-            .with("position", *number)
-            .with("value", value.as_str()),
+        StatementError::Value { number, value, .. } => {
+            refusal("value").with("position", *number).with("value", value.as_str())
+        }
     }
 }
 
@@ -124,11 +122,8 @@ fn read_tables(
     query: &BankImportQuery,
 ) -> Result<Upload, Problem> {
     let stored = mappings::stored(books, tables.layout())?;
-    let latest =
-        jiff::Timestamp::from_millisecond((books.context.backend.now().0 + AHEAD_MS_MAX) as i64);
-    let latest = latest
-        .ok()
-        .map(|at| at.to_zoned_datetime(TimeZone::UTC).date());
+    let latest = jiff::Timestamp::from_millisecond((books.context.backend.now().0 + AHEAD_MS_MAX) as i64);
+    let latest = latest.ok().map(|at| at.to_zoned_datetime(TimeZone::UTC).date());
     if let Some(mapping) = &mut stated {
         tables.confirm(mapping);
         if query.dates.is_none() {
@@ -157,12 +152,7 @@ fn read_tables(
     })
 }
 
-fn check(
-    books: &Books,
-    own: &Iban,
-    statements: Vec<Statement>,
-    mapping: Option<&Mapping>,
-) -> Result<Upload, Problem> {
+fn check(books: &Books, own: &Iban, statements: Vec<Statement>, mapping: Option<&Mapping>) -> Result<Upload, Problem> {
     let (mut lines, mut pending, usual_currency) = (Vec::new(), 0, only_currency(books));
     let form = mapping.map(|it| format!("{} {}", it.column_list(), it.dates as u8));
     let form = books.hash(&form.unwrap_or_default());
@@ -178,8 +168,7 @@ fn check(
     for (number, mut statement) in statements.into_iter().enumerate() {
         if !statement.can_be_of(own) {
             let account = shortened(&statement.account, 40);
-            let detail =
-                format!("the statement is of the account {account}, and the house has {own}");
+            let detail = format!("the statement is of the account {account}, and the house has {own}");
             return Err(refusal("other_account", detail).with("value", account));
         }
         pending += statement.pending;
@@ -187,9 +176,7 @@ fn check(
             let mut line = complete(entry)?;
             // A form that cannot be completed was never imported.
             let earlier = statement.earlier.remove(&index).into_iter().flatten();
-            line.earlier_keys = earlier
-                .filter_map(|it| Some(complete(it).ok()?.key))
-                .collect();
+            line.earlier_keys = earlier.filter_map(|it| Some(complete(it).ok()?.key)).collect();
             line.form = form;
             line.statement = number;
             if line.day > books.context.backend.now().0 + AHEAD_MS_MAX {
@@ -213,9 +200,7 @@ fn only_currency(books: &Books) -> Option<String> {
     let events = books.context.any_events(|_, house| house == books.house.0);
     let events = events.iter().filter(|event| !event.is_phase());
     let all: BTreeSet<[u8; 3]> = events.map(|event| event.currency()).collect();
-    let first = all
-        .first()
-        .map(|code| String::from_utf8_lossy(code).into_owned());
+    let first = all.first().map(|code| String::from_utf8_lossy(code).into_owned());
     (all.len() < 2).then(|| first.unwrap_or_else(|| EURO.to_owned()))
 }
 
@@ -261,9 +246,7 @@ fn line(books: &Books, entry: bank::Entry) -> Result<Line, Problem> {
         },
         form: 0,
         subject: books.subject(references.iter().map(Reference::as_str)),
-        day: start.map_or(0, |it| {
-            it.timestamp().as_millisecond().max(0).unsigned_abs()
-        }),
+        day: start.map_or(0, |it| it.timestamp().as_millisecond().max(0).unsigned_abs()),
         amount,
         currency,
         is_debit,

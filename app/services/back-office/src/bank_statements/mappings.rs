@@ -62,17 +62,13 @@ pub(super) fn parse(query: &BankImportQuery) -> Result<Option<Mapping>, Problem>
         };
     };
     if json_bytes(&stated) > MAPPING_BYTES_MAX {
-        return Err(invalid(
-            "columns",
-            "the mapping has too many columns and values",
-        ));
+        return Err(invalid("columns", "the mapping has too many columns and values"));
     }
     let columns = Mapping::parse_columns(columns);
     let dates = query.dates.as_deref().unwrap_or("day_first");
     let dates = DateOrder::ALL.iter().find(|it| it.1 == dates);
     Ok(Some(Mapping {
-        columns: columns
-            .ok_or_else(|| invalid("columns", "a list such as `1:date,2:amount,4:reference`"))?,
+        columns: columns.ok_or_else(|| invalid("columns", "a list such as `1:date,2:amount,4:reference`"))?,
         dates: dates
             .ok_or_else(|| invalid("dates", "day_first, month_first or year_first"))?
             .0,
@@ -92,18 +88,10 @@ pub(super) fn parse(query: &BankImportQuery) -> Result<Option<Mapping>, Problem>
     }))
 }
 
-fn values(
-    field: &'static str,
-    yes: &Option<String>,
-    no: &Option<String>,
-) -> Result<BTreeMap<String, bool>, Problem> {
+fn values(field: &'static str, yes: &Option<String>, no: &Option<String>) -> Result<BTreeMap<String, bool>, Problem> {
     let mut values = BTreeMap::new();
     for (list, meaning) in [(yes, true), (no, false)] {
-        for value in list
-            .iter()
-            .flat_map(|it| it.split(','))
-            .filter(|it| !it.is_empty())
-        {
+        for value in list.iter().flat_map(|it| it.split(',')).filter(|it| !it.is_empty()) {
             if values.insert(Mapping::key(value), meaning) == Some(!meaning) {
                 return Err(invalid(field, "a value has two meanings"));
             }
@@ -153,11 +141,7 @@ pub(super) fn stored(books: &Books, layout: &str) -> Result<Stored, Problem> {
 pub(super) fn with_earlier_values(stated: Mapping, stored: &Mapping) -> Mapping {
     let mut merged = stated.clone();
     for (column, values, earlier) in [
-        (
-            Column::Direction,
-            &mut merged.directions,
-            &stored.directions,
-        ),
+        (Column::Direction, &mut merged.directions, &stored.directions),
         (Column::Status, &mut merged.statuses, &stored.statuses),
     ] {
         if stated.positions(column) == stored.positions(column) {
@@ -174,12 +158,7 @@ pub(super) fn with_earlier_values(stated: Mapping, stored: &Mapping) -> Mapping 
 }
 
 /// Makes a mapping that of its layout. It has to be stored before the entries that it has read.
-pub(super) async fn keep(
-    books: &Books,
-    audit: &AuditContext,
-    layout: &str,
-    mapping: &Mapping,
-) -> Result<(), Problem> {
+pub(super) async fn keep(books: &Books, audit: &AuditContext, layout: &str, mapping: &Mapping) -> Result<(), Problem> {
     let (id, query) = (record_id(books, layout), query_of(mapping));
     // It has to be readable again.
     parse(&query)?;
@@ -201,15 +180,9 @@ pub(super) async fn keep(
     while content.earlier.len() > EARLIER_MAX || json_bytes(content) > RECORD_BYTES_MAX {
         content.earlier.remove(0);
     }
-    let about = format!(
-        "house {} {}",
-        text::id(books.house.0),
-        mapping.column_list()
-    );
+    let about = format!("house {} {}", text::id(books.house.0), mapping.column_list());
     let logged = audit.entry(&books.context, "bank.columns", about);
-    books
-        .save(Some(logged), vec![books.next(&mut record)])
-        .await
+    books.save(Some(logged), vec![books.next(&mut record)]).await
 }
 
 pub(super) fn view(overview: Overview, is_stored: bool) -> BankTable {
@@ -225,11 +198,7 @@ pub(super) fn view(overview: Overview, is_stored: bool) -> BankTable {
     };
     let mut values = Vec::new();
     for (column, found, [yes, no]) in [
-        (
-            Column::Direction,
-            overview.directions,
-            ["money_out", "money_in"],
-        ),
+        (Column::Direction, overview.directions, ["money_out", "money_in"]),
         (Column::Status, overview.statuses, ["booked", "skipped"]),
     ] {
         values.extend(found.into_iter().map(|(value, meaning)| BankValue {
@@ -242,12 +211,7 @@ pub(super) fn view(overview: Overview, is_stored: bool) -> BankTable {
         line_count: overview.line_count,
         is_stored,
         query: query_of(mapping),
-        columns: overview
-            .headings
-            .into_iter()
-            .enumerate()
-            .map(column)
-            .collect(),
+        columns: overview.headings.into_iter().enumerate().map(column).collect(),
         samples: overview.samples.into_iter().map(sample).collect(),
         values,
     }

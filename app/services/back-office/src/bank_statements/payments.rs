@@ -44,12 +44,7 @@ fn subject_id(books: &Books, subject: u64, amount: Money) -> Option<u128> {
 }
 
 /// The bookings of payments with this amount: those with the same subject, and those of the same payer.
-pub(super) fn find(
-    books: &Books,
-    amount: Money,
-    subject: u64,
-    party: &BankParty,
-) -> Result<[Vec<Booked>; 2], Problem> {
+pub(super) fn find(books: &Books, amount: Money, subject: u64, party: &BankParty) -> Result<[Vec<Booked>; 2], Problem> {
     let read = |id: Option<u128>| -> Result<Vec<Booked>, Problem> {
         let record = id.map(|id| books.get::<Bookings>(id)).transpose()?;
         Ok(record.flatten().map_or(Vec::new(), |it| it.content.0))
@@ -71,10 +66,7 @@ pub(super) fn add(
     // The reference alone finds its own order.
     let is_plain = subject == books.subject(entry.content.reference.as_deref());
     let by_subject = subject_id(books, subject, amount).filter(|_| !is_plain);
-    for id in by_subject
-        .into_iter()
-        .chain(payer_id(books, &entry.party, amount))
-    {
+    for id in by_subject.into_iter().chain(payer_id(books, &entry.party, amount)) {
         let new = || Record::new(id, Bookings(Vec::new()), BankParty::default());
         let record = match changed.entry(id) {
             Occupied(known) => known.into_mut(),

@@ -113,18 +113,9 @@ pub(super) fn plan(books: &Books, lines: &[Line]) -> Result<Plan, Problem> {
     }
     // Several lines can share an earlier key. A payment whose order is booked is then the one that was imported.
     let mut earlier = Vec::new();
-    for &index in unknown
-        .iter()
-        .filter(|it| !lines[**it].earlier_keys.is_empty())
-    {
-        let claim = planner
-            .named(&lines[index])
-            .first()
-            .map(|it| books.claim(it.order.id));
-        earlier.push((
-            !claim.transpose()?.is_some_and(|it| it.content.is_taken),
-            index,
-        ));
+    for &index in unknown.iter().filter(|it| !lines[**it].earlier_keys.is_empty()) {
+        let claim = planner.named(&lines[index]).first().map(|it| books.claim(it.order.id));
+        earlier.push((!claim.transpose()?.is_some_and(|it| it.content.is_taken), index));
     }
     earlier.sort_unstable();
     for (_, index) in earlier {
@@ -153,14 +144,12 @@ pub(super) fn plan(books: &Books, lines: &[Line]) -> Result<Plan, Problem> {
             results[index] = LineResult::Entry(id);
             steps.push(planner.step(id, line)?);
         } else {
-            let detail =
-                format!("more than {EQUAL_MAX} payments have the same date, amount and payer");
+            let detail = format!("more than {EQUAL_MAX} payments have the same date, amount and payer");
             return Err(Problem::new(Code::STATEMENT_INVALID, detail).with("reason", "too_large"));
         }
     }
     let steps = equals.into_values().flatten();
-    let steps =
-        steps.filter(|it| it.is_changed || it.statement.is_some() && it.entry.is_being_booked());
+    let steps = steps.filter(|it| it.is_changed || it.statement.is_some() && it.entry.is_being_booked());
     let mut steps: Vec<Step> = steps.collect();
     // If the import is interrupted, the stored reversals still keep their payments from being booked.
     steps.sort_by_key(|step| step.entry.content.reason != BankReason::Reversal);
@@ -182,15 +171,9 @@ fn has_paid_an_order(books: &Books, line: &Line) -> Result<bool, Problem> {
 /// IBAN and amount of the payments that a clerk can return. Tables do not mark reversals, so an equal debit counts as one.
 fn returnable(books: &Books, lines: &[Line]) -> Result<BTreeSet<(String, Money)>, Problem> {
     let credits = lines.iter().filter(|line| !line.is_debit);
-    let mut all: BTreeSet<_> = credits
-        .map(|it| (it.party.iban.clone(), it.amount))
-        .collect();
+    let mut all: BTreeSet<_> = credits.map(|it| (it.party.iban.clone(), it.amount)).collect();
     let (entries, transfers) = (books.open::<Entry>()?, books.open::<Transfer>()?);
-    all.extend(
-        entries
-            .into_iter()
-            .map(|it| (it.party.iban, Money(it.content.rest))),
-    );
+    all.extend(entries.into_iter().map(|it| (it.party.iban, Money(it.content.rest))));
     let waiting = transfers.into_iter().filter(|it| it.content.file.is_none());
     all.extend(waiting.map(|it| (it.party.iban, Money(it.content.cents))));
     all.retain(|(iban, _)| !iban.is_empty());
@@ -235,8 +218,7 @@ fn recognize<'a>(steps: &'a mut [Step], line: &Line, is_earlier_key: bool) -> Op
     let unused = steps
         .iter_mut()
         .filter(|it| it.statement != Some(line.statement) && !is_other(it));
-    let possible =
-        unused.filter(|it| line.bank_id == 0 || [0, line.bank_id].contains(&bank_id(it)));
+    let possible = unused.filter(|it| line.bank_id == 0 || [0, line.bank_id].contains(&bank_id(it)));
     // Under a key without the reference, the entries of several orders are equal.
     let distance = |step: &Step| match &step.entry.content.reference {
         Some(own) if line.references.iter().any(|it| it.as_str() == own) => 0,
@@ -250,11 +232,7 @@ fn recognize<'a>(steps: &'a mut [Step], line: &Line, is_earlier_key: bool) -> Op
         (entry.bank_id, step.is_changed) = (line.bank_id, true);
     }
     // A clerk has dismissed it without the bank's mark, which a table lacks.
-    if line.is_marked()
-        && !entry.is_marked
-        && entry.rest == 0
-        && entry.stage == Some(Stage::Dismissing)
-    {
+    if line.is_marked() && !entry.is_marked && entry.rest == 0 && entry.stage == Some(Stage::Dismissing) {
         (entry.rest, entry.stage, step.is_new) = (line.amount.0, None, true);
         step.entry.party = line.party.clone();
     }
@@ -265,11 +243,7 @@ fn recognize<'a>(steps: &'a mut [Step], line: &Line, is_earlier_key: bool) -> Op
 }
 
 /// The id of a stored entry that the line repeats, and whose file was decoded differently.
-fn recognize_by_other_reading(
-    books: &Books,
-    equals: &mut Equals<'_>,
-    line: &Line,
-) -> Result<Option<u128>, Problem> {
+fn recognize_by_other_reading(books: &Books, equals: &mut Equals<'_>, line: &Line) -> Result<Option<u128>, Problem> {
     for key in line.keys_of_other_readings() {
         // A line has dozens of these keys, so only those with entries are kept in memory.
         if books.get::<Entry>(entry_id(books, &key, 0))?.is_some()
@@ -291,18 +265,13 @@ impl Planner<'_> {
     /// The best order for each reference of a line.
     fn named(&self, line: &Line) -> Vec<&Referenced> {
         let references = line.references.iter();
-        references
-            .filter_map(|it| self.orders.get(it)?.first())
-            .collect()
+        references.filter_map(|it| self.orders.get(it)?.first()).collect()
     }
 
     /// Plans a listed payment anew whose reference an earlier reading has missed.
     fn read_again(&mut self, step: &mut Step, line: &Line) -> Result<(), Problem> {
         let entry = &step.entry.content;
-        if entry.reason == BankReason::Unknown
-            && Money(entry.rest) == line.amount
-            && !self.named(line).is_empty()
-        {
+        if entry.reason == BankReason::Unknown && Money(entry.rest) == line.amount && !self.named(line).is_empty() {
             let mut new = self.step(step.entry.id, line)?;
             new.entry.succeed(&step.entry);
             new.entry.content.form = entry.form;
@@ -344,10 +313,7 @@ impl Planner<'_> {
             transfer,
             mentions: match named.len() {
                 1 => Vec::new(),
-                _ => named
-                    .iter()
-                    .map(|it| (it.order.buyer, it.order.id))
-                    .collect(),
+                _ => named.iter().map(|it| (it.order.buyer, it.order.id)).collect(),
             },
             is_new: true,
             is_changed: true,
@@ -355,10 +321,7 @@ impl Planner<'_> {
         };
         let (order, id) = match named[..] {
             [Referenced { order, .. }] => (Some(order), Some(order.id)),
-            [] if line.is_debit => (
-                None,
-                self.books.payer_link(&line.party.iban, line.amount)?.order,
-            ),
+            [] if line.is_debit => (None, self.books.payer_link(&line.party.iban, line.amount)?.order),
             _ => (None, None),
         };
         let Some(id) = id else {

@@ -39,8 +39,7 @@ pub(super) async fn accept(
         is_instalment
     });
     if arrived < price.amount && content.restores.is_some() {
-        let detail =
-            "nothing was booked; wait for the rest of the reversed payment, or return this one";
+        let detail = "nothing was booked; wait for the rest of the reversed payment, or return this one";
         return Err(Problem::new(Code::PAYMENT_SHORT, detail).with("price", json!(price)));
     }
     // For an order that is paid already, a clerk has recorded the whole price.
@@ -49,9 +48,7 @@ pub(super) async fn accept(
         price.amount = arrived;
     }
     content.rest = arrived;
-    content.is_pooled |= instalments
-        .iter()
-        .any(|it| it.party.iban != entry.party.iban);
+    content.is_pooled |= instalments.iter().any(|it| it.party.iban != entry.party.iban);
     instalments.iter_mut().for_each(Record::<Entry>::close);
     Ok(instalments)
 }

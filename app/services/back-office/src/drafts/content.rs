@@ -98,6 +98,5 @@ pub fn copy(
             sell_areas_together(&mut request, record, starts_at);
         }
     }
-    serde_json::to_value(request)
-        .map_err(|_| Problem::new(Code::INTERNAL, "the event could not be written"))
+    serde_json::to_value(request).map_err(|_| Problem::new(Code::INTERNAL, "the event could not be written"))
 }

@@ -64,42 +64,30 @@ pub(super) async fn check(
 }
 
 /// The waiting rooms of all dates open together, so they share what the payment account accepts.
-async fn check_admission_rate(
-    publication: &Publication<'_>,
-    first: &CreateRequest,
-    dates: u32,
-) -> Result<(), Problem> {
+async fn check_admission_rate(publication: &Publication<'_>, first: &CreateRequest, dates: u32) -> Result<(), Problem> {
     let Publication { context, key, .. } = *publication;
     let mut together = first.clone();
     // After an interruption, the published dates would count twice.
-    let has_begun = context
-        .any_event(event_of_key(publication.house.0, key))
-        .is_some();
+    let has_begun = context.any_event(event_of_key(publication.house.0, key)).is_some();
     let Some(queue) = together.queue.as_mut().filter(|_| !has_begun) else {
         return Ok(());
     };
-    queue.admit_per_minute =
-        (queue.admit_per_minute.saturating_mul(dates)).min(ADMIT_PER_MINUTE_MAX);
+    queue.admit_per_minute = (queue.admit_per_minute.saturating_mul(dates)).min(ADMIT_PER_MINUTE_MAX);
     let Err(problem) = publication.create(key, together, true).await else {
         return Ok(());
     };
-    Err(
-        match ItemRefusal::of(&problem).cause.map(FieldCause::deserialize) {
-            Some(Ok(FieldCause::AdmissionRateTooHigh { max, served })) => {
-                let max = max / u64::from(dates);
-                let cause = FieldCause::AdmissionRateTooHigh { max, served };
-                Problem::invalid("queue.admit_per_minute", cause)
-            }
-            _ => problem,
-        },
-    )
+    Err(match ItemRefusal::of(&problem).cause.map(FieldCause::deserialize) {
+        Some(Ok(FieldCause::AdmissionRateTooHigh { max, served })) => {
+            let max = max / u64::from(dates);
+            let cause = FieldCause::AdmissionRateTooHigh { max, served };
+            Problem::invalid("queue.admit_per_minute", cause)
+        }
+        _ => problem,
+    })
 }
 
 /// Creates the dates that do not exist yet. The draft's own event exists.
-pub(super) async fn publish(
-    publication: &Publication<'_>,
-    further: &FurtherDates,
-) -> Result<(), Problem> {
+pub(super) async fn publish(publication: &Publication<'_>, further: &FurtherDates) -> Result<(), Problem> {
     let Publication { context, key, .. } = *publication;
     let (house, budget) = (publication.house.0, TimeBudget::start());
     let first = context.event(event_of_key(house, key))?;
@@ -141,23 +129,10 @@ fn copy(
 }
 
 impl Publication<'_> {
-    async fn create(
-        &self,
-        key: &str,
-        request: CreateRequest,
-        is_dry_run: bool,
-    ) -> Result<(), Problem> {
+    async fn create(&self, key: &str, request: CreateRequest, is_dry_run: bool) -> Result<(), Problem> {
         let house = ChosenHouse(Some(self.house));
         let (context, caller, audit) = (self.context, self.caller, self.audit);
-        let created = create(
-            context,
-            caller,
-            house,
-            audit,
-            Some(key),
-            request,
-            is_dry_run,
-        );
+        let created = create(context, caller, house, audit, Some(key), request, is_dry_run);
         Box::pin(created).await.map(drop)
     }
 }

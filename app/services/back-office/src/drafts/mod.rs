@@ -18,9 +18,7 @@ use base::identity::Caller;
 use base::input::id_of_key;
 use base::{Context, rejections};
 use catalogue::backend::SYSTEM;
-use catalogue::{
-    AuditEntry, CatalogueAcceptance, CatalogueCommand, DRAFT_BYTES_MAX, Draft, DraftId, text,
-};
+use catalogue::{AuditEntry, CatalogueAcceptance, CatalogueCommand, DRAFT_BYTES_MAX, Draft, DraftId, text};
 use ledger::EventId;
 use people::HouseId;
 use serde_json::Value;
@@ -71,21 +69,14 @@ async fn store_new(
     let entry = audit.entry(context, "draft.create", about(id, &event));
     let saved = save_draft(context, id, draft, entry).await;
     let view = saved.map_err(|problem| match problem.code() {
-        Code::DRAFT_CHANGED => problem.restated(
-            Code::IDEMPOTENCY_KEY_REUSED,
-            "another draft was begun with this key",
-        ),
+        Code::DRAFT_CHANGED => problem.restated(Code::IDEMPOTENCY_KEY_REUSED, "another draft was begun with this key"),
         _ => problem,
     })?;
     Ok(view)
 }
 
 /// The caller's drafts, the one that was changed last first.
-pub async fn list(
-    context: &Context,
-    caller: Caller,
-    chosen: ChosenHouse,
-) -> Result<DraftList, Problem> {
+pub async fn list(context: &Context, caller: Caller, chosen: ChosenHouse) -> Result<DraftList, Problem> {
     caller.require_all_events()?;
     catch_up_with_drafts(context).await?;
     let rights = context.rights(&caller);
@@ -159,17 +150,12 @@ async fn new_draft_content(
     chosen: ChosenHouse,
 ) -> Result<(HouseId, Value), Problem> {
     let Some(copied) = draft.copy_of else {
-        for (field, given) in [
-            ("starts_at", &draft.starts_at),
-            ("opens_at", &draft.opens_at),
-        ] {
+        for (field, given) in [("starts_at", &draft.starts_at), ("opens_at", &draft.opens_at)] {
             if given.is_some() {
                 return Err(Problem::field(field, "belongs to copy_of"));
             }
         }
-        let event = draft
-            .event
-            .unwrap_or_else(|| Value::Object(Default::default()));
+        let event = draft.event.unwrap_or_else(|| Value::Object(Default::default()));
         content::check(&event)?;
         return Ok((rights.house(chosen, Task::Sale)?, event));
     };
@@ -180,10 +166,7 @@ async fn new_draft_content(
     let event: EventId = text::parse_event(&copied).ok_or_else(unknown)?;
     let archive = context.for_event(event).await?;
     let context = archive.as_ref().unwrap_or(context);
-    let record = context
-        .event_to_change(event)
-        .await
-        .map_err(|_| unknown())?;
+    let record = context.event_to_change(event).await.map_err(|_| unknown())?;
     rights.require_in(Task::Sale, HouseId(record.organizer))?;
     let time = |field: &str, given: &str| {
         let invalid = || Problem::field(field, "an RFC 3339 time since 1970");
@@ -205,28 +188,18 @@ async fn catch_up_with_drafts(context: &Context) -> Result<(), Problem> {
 
 /// # Errors
 /// `DRAFT_UNKNOWN`, also for a draft that the caller may not access.
-async fn own_draft(
-    context: &Context,
-    caller: &Caller,
-    id: &str,
-) -> Result<(DraftId, Arc<Draft>), Problem> {
+async fn own_draft(context: &Context, caller: &Caller, id: &str) -> Result<(DraftId, Arc<Draft>), Problem> {
     caller.require_all_events()?;
     let unknown = || Problem::new(Code::DRAFT_UNKNOWN, "it may have been published or deleted");
     let id = text::parse_id(id).map(DraftId).ok_or_else(unknown)?;
     catch_up_with_drafts(context).await?;
-    let draft =
-        catalogue::backend::read_catalogue(&*context.backend, |it| it.drafts().get(&id).cloned());
+    let draft = catalogue::backend::read_catalogue(&*context.backend, |it| it.drafts().get(&id).cloned());
     let rights = context.rights(caller);
     let draft = draft.filter(|draft| is_own(&rights, draft));
     draft.map(|draft| (id, draft)).ok_or_else(unknown)
 }
 
-async fn save_draft(
-    context: &Context,
-    id: DraftId,
-    draft: Draft,
-    entry: AuditEntry,
-) -> Result<DraftView, Problem> {
+async fn save_draft(context: &Context, id: DraftId, draft: Draft, entry: AuditEntry) -> Result<DraftView, Problem> {
     let command = CatalogueCommand::SaveDraft {
         draft: id,
         content: Box::new(draft.clone()),

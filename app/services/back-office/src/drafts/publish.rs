@@ -42,9 +42,7 @@ pub async fn publish(
     };
     if draft.revision != revision {
         let revision = draft.revision;
-        return Err(rejections::catalogue(CatalogueRejection::DraftConflict {
-            revision,
-        }));
+        return Err(rejections::catalogue(CatalogueRejection::DraftConflict { revision }));
     }
     // The request is well formed even if the draft lacks a field.
     let parsed = content::parse(&draft.body);
@@ -71,28 +69,19 @@ pub async fn publish(
     let revision = Some(revision);
     match super::delete(context, caller, audit, id, DeleteQuery { revision }).await {
         // A draft that was saved meanwhile stays, and a concurrent request may have deleted it.
-        Err(problem) if ![Code::DRAFT_CHANGED, Code::DRAFT_UNKNOWN].contains(&problem.code()) => {
-            Err(problem)
-        }
+        Err(problem) if ![Code::DRAFT_CHANGED, Code::DRAFT_UNKNOWN].contains(&problem.code()) => Err(problem),
         Ok(()) | Err(_) => Ok(created),
     }
 }
 
 /// The event of a draft that is gone. Its house is no longer known, and operators have none, so the caller's events are searched.
-async fn published_before(
-    context: &Context,
-    caller: &Caller,
-    id: &str,
-) -> Result<Option<CreatedAnswer>, Problem> {
+async fn published_before(context: &Context, caller: &Caller, id: &str) -> Result<Option<CreatedAnswer>, Problem> {
     let Some(key) = text::parse_id(id).map(DraftId).map(publish_key) else {
         return Ok(None);
     };
     let rights = context.rights(caller);
     let own = context.any_events(rights.event_filter(Task::Sale, ChosenHouse(None)));
-    match own
-        .into_iter()
-        .find(|it| event_of_key(it.organizer(), &key) == it.id())
-    {
+    match own.into_iter().find(|it| event_of_key(it.organizer(), &key) == it.id()) {
         Some(event) => Ok(Some(created_answer(&*context.whole_record(&event).await?))),
         None => Ok(None),
     }

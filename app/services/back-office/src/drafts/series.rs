@@ -97,11 +97,7 @@ struct Series<'a> {
 
 impl Series<'_> {
     /// Returns the id of the event if the date is published. `draft_id` names the draft while it exists, also after a refusal.
-    async fn copy(
-        &self,
-        starts_at: Timestamp,
-        draft_id: &mut Option<String>,
-    ) -> Result<Option<String>, Problem> {
+    async fn copy(&self, starts_at: Timestamp, draft_id: &mut Option<String>) -> Result<Option<String>, Problem> {
         let (context, original) = (self.context, text::id(self.original.plan.event.0));
         let opens_together = self.opens_at.is_some();
         let mut key = format!("{original} {} {} {opens_together}", self.key, starts_at.0);
@@ -126,8 +122,7 @@ impl Series<'_> {
         };
         let (caller, audit) = (self.caller, self.audit.clone());
         let rights = context.rights(&caller);
-        let (house, mut event) =
-            new_draft_content(copy, context, &rights, ChosenHouse(None)).await?;
+        let (house, mut event) = new_draft_content(copy, context, &rights, ChosenHouse(None)).await?;
         event["date_of"] = original.into();
         if let Some(night) = self.night_of.as_deref() {
             event["night_of"] = night.into();
@@ -140,14 +135,7 @@ impl Series<'_> {
         let request = PublishRequest {
             revision: draft.revision,
         };
-        let event = publish(
-            context,
-            caller,
-            self.audit.clone(),
-            &draft.draft_id,
-            request,
-        )
-        .await?;
+        let event = publish(context, caller, self.audit.clone(), &draft.draft_id, request).await?;
         *draft_id = None;
         Ok(Some(event.event_id))
     }
@@ -159,8 +147,7 @@ impl Series<'_> {
     /// The event of a date that an earlier request has finished. The original may have changed since, so it is not copied again.
     fn published_before(&self, key: &str) -> Option<String> {
         let (backend, (draft, event)) = (&self.context.backend, self.ids(key));
-        let is_finished =
-            self.context.any_event(event).is_some() && !backend.drafts().contains_key(&draft);
+        let is_finished = self.context.any_event(event).is_some() && !backend.drafts().contains_key(&draft);
         is_finished.then(|| text::id(event.0))
     }
 }

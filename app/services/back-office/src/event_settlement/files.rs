@@ -23,11 +23,7 @@ pub enum Format {
 }
 
 /// The file is named after the event and its start. Without a start, it has the day of the figures.
-pub fn write(
-    format: Format,
-    view: &EventSettlement,
-    language: Language,
-) -> Result<Attachment, Problem> {
+pub fn write(format: Format, view: &EventSettlement, language: Language) -> Result<Attachment, Problem> {
     let (sheet, t) = (Sheet::new(view, language), SettlementTexts::of(language));
     let (content, content_type, extension) = match format {
         Format::Pdf => (pdf(&sheet, language), "application/pdf", "pdf"),
@@ -36,8 +32,7 @@ pub fn write(
             (content, Kind::Xlsx.content_type(), Kind::Xlsx.extension())
         }
     };
-    let local =
-        |at: &str| LocalTime::new(text::parse_time(at).unwrap_or_default(), &view.time_zone);
+    let local = |at: &str| LocalTime::new(text::parse_time(at).unwrap_or_default(), &view.time_zone);
     let when = match &view.starts_at {
         Some(start) => local(start).rfc3339()[.."2026-12-18T20:10".len()]
             .replace('T', "-")
@@ -98,21 +93,10 @@ fn pdf(sheet: &Sheet, language: Language) -> Result<Vec<u8>, String> {
 fn workbook(sheet: &Sheet, t: &SettlementTexts, currency: &str) -> Result<Vec<u8>, WorkbookError> {
     let (prices, subject) = (&sheet.prices, sheet.whole_subject());
     let column = |(at, name): (usize, String)| {
-        let is_money = prices
-            .rows
-            .iter()
-            .any(|row| matches!(row.cells[at], Cell::Amount(..)));
+        let is_money = prices.rows.iter().any(|row| matches!(row.cells[at], Cell::Amount(..)));
         Column {
-            name: if is_money {
-                format!("{name} ({currency})")
-            } else {
-                name
-            },
-            letters: if at < prices.word_columns {
-                WORDS_WIDTH
-            } else {
-                11
-            },
+            name: if is_money { format!("{name} ({currency})") } else { name },
+            letters: if at < prices.word_columns { WORDS_WIDTH } else { 11 },
         }
     };
     let mut columns = vec![Column {
@@ -132,11 +116,7 @@ fn workbook(sheet: &Sheet, t: &SettlementTexts, currency: &str) -> Result<Vec<u8
         writer.sum(&of_event("", &head))?;
         write_rows(&mut writer, table, 0)?;
     }
-    for text in [
-        title,
-        sheet.source.clone(),
-        fill(t.in_currency, &[currency]),
-    ] {
+    for text in [title, sheet.source.clone(), fill(t.in_currency, &[currency])] {
         writer.below(&[text.into()])?;
     }
     writer.finish()
@@ -145,11 +125,7 @@ fn workbook(sheet: &Sheet, t: &SettlementTexts, currency: &str) -> Result<Vec<u8
 /// Writes a table from the row with the index `first` on, its notes, and an empty line.
 fn write_rows(writer: &mut Writer, table: &Table, first: usize) -> Result<(), WorkbookError> {
     for row in &table.rows[first..] {
-        let write = if row.is_sum {
-            Writer::sum
-        } else {
-            Writer::below
-        };
+        let write = if row.is_sum { Writer::sum } else { Writer::below };
         write(writer, &of_event("", &row.cells))?;
     }
     for note in &table.notes {

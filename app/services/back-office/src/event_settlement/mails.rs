@@ -117,10 +117,7 @@ impl SettlementMails {
             let mut recipients = it.settlement_recipients(scope).iter();
             let night = || it.tour(scope.event).find(|it| !it.plan.is_phase());
             let record = it.event(scope.event).or_else(night);
-            (
-                recipients.find(|it| it.person == id.person).cloned(),
-                record.cloned(),
-            )
+            (recipients.find(|it| it.person == id.person).cloned(), record.cloned())
         });
         let (recipient, record) = recipient.zip(record).ok_or(NoMessage::NotWanted)?;
         let secret = || NoMessage::NotNow("it was encrypted with another `secret`".to_owned());
@@ -132,12 +129,7 @@ impl SettlementMails {
         written.map_err(|problem| NoMessage::NotNow(problem.detail().to_owned()))
     }
 
-    async fn message_to(
-        &self,
-        id: MailId,
-        record: &EventRecord,
-        contact: Contact,
-    ) -> Result<Message, Problem> {
+    async fn message_to(&self, id: MailId, record: &EventRecord, contact: Contact) -> Result<Message, Problem> {
         let context = &self.context;
         let figures = self
             .present()
@@ -163,10 +155,7 @@ impl SettlementMails {
             files.into_iter().collect::<Result<Vec<_>, _>>()
         };
         let attachments = context.calculations.run(None, write).await??;
-        Ok(Message {
-            attachments,
-            ..message
-        })
+        Ok(Message { attachments, ..message })
     }
 }
 
@@ -174,14 +163,9 @@ impl SettlementMails {
 fn email(view: &EventSettlement, morning: Morning, language: Language, stop: String) -> Email {
     let (t, sheet) = (SettlementTexts::of(language), Sheet::new(view, language));
     let name = sheet.whole_subject();
-    let [sold, capacity] =
-        [view.admissions.sold, view.admissions.capacity].map(|it| number(language, it.into()));
-    let [gross, net, rest] = [
-        view.total.gross,
-        view.total.net,
-        view.net_after_chargebacks(),
-    ]
-    .map(|it| signed_price(language, it.into(), &view.currency));
+    let [sold, capacity] = [view.admissions.sold, view.admissions.capacity].map(|it| number(language, it.into()));
+    let [gross, net, rest] = [view.total.gross, view.total.net, view.net_after_chargebacks()]
+        .map(|it| signed_price(language, it.into(), &view.currency));
     // Where areas share places, the capacity depends on which of them sell.
     let sold = if view.has_shared_places() || !view.days.is_empty() {
         sold
@@ -223,14 +207,7 @@ impl MailSource for SettlementMails {
 
     fn due(&self, max: usize, is_wanted: &dyn Fn(&MailId) -> bool) -> DueMails<MailId> {
         let applied = read_people(&*self.context.backend, |_, freshness| freshness.index);
-        let ids = self
-            .present()
-            .ids
-            .iter()
-            .copied()
-            .filter(is_wanted)
-            .take(max)
-            .collect();
+        let ids = self.present().ids.iter().copied().filter(is_wanted).take(max).collect();
         DueMails {
             ids,
             waiting: 0,
@@ -249,10 +226,7 @@ impl MailSource for SettlementMails {
     fn name(&self, id: &MailId) -> String {
         let subject = if id.scope.is_tour { "tour" } else { "event" };
         let (event, person) = (text::id(id.scope.event.0), id.person.0 as u64);
-        format!(
-            "settlement.{subject}.{event}.{}.{person:x}",
-            id.morning.at.0
-        )
+        format!("settlement.{subject}.{event}.{}.{person:x}", id.morning.at.0)
     }
 
     fn record(&self, finished: Vec<(MailId, bool)>) -> BoxFuture<'_, Result<(), BackendError>> {
@@ -265,16 +239,9 @@ impl MailSource for SettlementMails {
                     is_last: id.morning.is_last,
                 };
                 let deadline = self.context.config.limits.deadline;
-                let committed = self
-                    .context
-                    .backend
-                    .propose_own_change(command, deadline)
-                    .await?;
+                let committed = self.context.backend.propose_own_change(command, deadline).await?;
                 if let Err(why) = committed.outcome.map_err(rejections::catalogue) {
-                    tracing::warn!(
-                        why = why.detail(),
-                        "a settlement's email was not recorded as sent"
-                    );
+                    tracing::warn!(why = why.detail(), "a settlement's email was not recorded as sent");
                 }
             }
             Ok(())

@@ -45,12 +45,7 @@ pub enum Answer {
 }
 
 /// A member who is limited to certain events gets only these nights of a tour.
-pub async fn show(
-    context: &Context,
-    caller: Caller,
-    id: &str,
-    query: EventSettlementQuery,
-) -> Result<Answer, Problem> {
+pub async fn show(context: &Context, caller: Caller, id: &str, query: EventSettlementQuery) -> Result<Answer, Problem> {
     let invalid = |field, detail: String| Problem::new(Code::QUERY_INVALID, detail).at(field);
     let format = match query.format.as_deref() {
         None | Some("json") => None,
@@ -62,17 +57,9 @@ pub async fn show(
     let record = record_with_right(context, &caller, Task::Revenue, id).await?;
     let view = if query.tour == Some(true) {
         let rights = context.rights(&caller);
-        Box::pin(tour::read(context, &record, |it| {
-            rights.may(Task::Revenue, it)
-        }))
-        .await?
+        Box::pin(tour::read(context, &record, |it| rights.may(Task::Revenue, it))).await?
     } else {
-        Box::pin(reader::read(
-            context,
-            record.plan.event,
-            &mut Unspent::default(),
-        ))
-        .await?
+        Box::pin(reader::read(context, record.plan.event, &mut Unspent::default())).await?
     };
     let Some(format) = format else {
         return Ok(Answer::View(Box::new(view)));
@@ -96,8 +83,5 @@ async fn record_with_right(
 ) -> Result<Arc<EventRecord>, Problem> {
     let event = text::parse_event(id).ok_or_else(base::rejections::unknown_event)?;
     let records = events_with_right(context, caller, task, &[event]).await?;
-    records
-        .into_iter()
-        .next()
-        .ok_or_else(base::rejections::unknown_event)
+    records.into_iter().next().ok_or_else(base::rejections::unknown_event)
 }

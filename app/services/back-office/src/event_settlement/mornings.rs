@@ -25,13 +25,7 @@ pub struct Morning {
 pub fn latest(catalogue: &Catalogue, scope: SettlementScope, now: Timestamp) -> Option<Morning> {
     let record = if scope.is_tour {
         let nights = catalogue.tour(scope.event).filter(|it| !it.plan.is_phase());
-        nights.max_by_key(|it| {
-            (
-                !is_cancelled(it),
-                it.details.starts_at.is_none(),
-                it.details.starts_at,
-            )
-        })?
+        nights.max_by_key(|it| (!is_cancelled(it), it.details.starts_at.is_none(), it.details.starts_at))?
     } else {
         catalogue.event(scope.event)?
     };
@@ -65,7 +59,5 @@ pub fn is_cancelled(record: &EventRecord) -> bool {
 fn morning(day: Date, zone: &str) -> Option<Timestamp> {
     let zone = TimeZone::get(zone).unwrap_or(TimeZone::UTC);
     let time = day.at(HOUR, 0, 0, 0).to_zoned_datetime(zone).ok()?;
-    u64::try_from(time.timestamp().as_millisecond())
-        .ok()
-        .map(Timestamp)
+    u64::try_from(time.timestamp().as_millisecond()).ok().map(Timestamp)
 }

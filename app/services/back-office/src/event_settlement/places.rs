@@ -7,9 +7,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use api_types::event_settlement::{
-    SettlementDay, SettlementGroup, SettlementHold, SettlementPlaces, SettlementRow,
-};
+use api_types::event_settlement::{SettlementDay, SettlementGroup, SettlementHold, SettlementPlaces, SettlementRow};
 use api_types::problem::Problem;
 use base::Context;
 use base::halls::Places;
@@ -33,11 +31,7 @@ pub struct Capacities<'a> {
 }
 
 impl<'a> Capacities<'a> {
-    pub fn read(
-        context: &Context,
-        places: &'a Places<'a>,
-        sales: &'a Sales,
-    ) -> Result<Self, Problem> {
+    pub fn read(context: &Context, places: &'a Places<'a>, sales: &'a Sales) -> Result<Self, Problem> {
         let record = places.record();
         let mut holds = BTreeMap::<_, BTreeMap<_, _>>::new();
         for shard in shards(record) {
@@ -46,11 +40,7 @@ impl<'a> Capacities<'a> {
                     for (section, seat) in block.seats() {
                         let status = seats.section(section).and_then(|it| it.state_of(seat));
                         if status == Some(SeatStatus::Blocked) {
-                            *holds
-                                .entry(section)
-                                .or_default()
-                                .entry(&*block.name)
-                                .or_default() += 1;
+                            *holds.entry(section).or_default().entry(&*block.name).or_default() += 1;
                         }
                     }
                 })?;
@@ -109,15 +99,12 @@ impl<'a> Capacities<'a> {
         for area in &record.details.areas {
             let is_listed = |at: &usize| *at < area.tiers.len();
             let tiers = area.all_tiers().enumerate();
-            let tiers = tiers
-                .filter(|(at, it)| is_listed(at) || self.sales.sections.contains_key(&it.section));
+            let tiers = tiers.filter(|(at, it)| is_listed(at) || self.sales.sections.contains_key(&it.section));
             let sections = Vec::from_iter(area.sections());
             let mut group = SettlementGroup {
                 name: area.name.clone(),
                 places: self.places_of(&sections),
-                rows: tiers
-                    .flat_map(|(_, it)| self.rows(&[it.section], &it.name))
-                    .collect(),
+                rows: tiers.flat_map(|(_, it)| self.rows(&[it.section], &it.name)).collect(),
                 ..SettlementGroup::default()
             };
             if area.is_extra() {
@@ -133,9 +120,7 @@ impl<'a> Capacities<'a> {
 
     pub fn admissions(&self) -> SettlementPlaces {
         let plan = &self.places.record().plan;
-        self.places_of(&Vec::from_iter(
-            self.sections().filter(|it| !plan.is_extra(*it)),
-        ))
+        self.places_of(&Vec::from_iter(self.sections().filter(|it| !plan.is_extra(*it))))
     }
 
     /// Places of a day that no area can sell count as unsold.
@@ -193,36 +178,26 @@ impl<'a> Capacities<'a> {
         let mut rows = BTreeMap::<_, Sold>::new();
         let sales = sections.iter().filter_map(|it| self.sales.sections.get(it));
         for (&(ticket_type, price, discount), sold) in sales.flat_map(|it| &it.sold) {
-            let row = rows
-                .entry((ticket_type, Reverse(price), discount))
-                .or_default();
+            let row = rows.entry((ticket_type, Reverse(price), discount)).or_default();
             row.tickets += sold.tickets;
             row.scanned += sold.scanned;
             row.parts.add(&sold.parts);
         }
-        if let Some(plan) = self
-            .places
-            .record()
-            .plan
-            .section(first)
-            .filter(|_| rows.is_empty())
-        {
+        if let Some(plan) = self.places.record().plan.section(first).filter(|_| rows.is_empty()) {
             rows.insert((0, Reverse(plan.price), None), Sold::default());
         }
         let rules = &self.places.record().plan.rules;
         let name = |voucher: u16| rules.voucher(voucher).map(|it| it.name.clone());
         let rows = rows.into_iter();
-        rows.map(
-            |((ticket_type, Reverse(price), discount), sold)| SettlementRow {
-                tier: tier.to_owned(),
-                ticket_type: type_of(self.places, first, ticket_type),
-                discount: discount.map(|it| name(it).unwrap_or_default()),
-                price: Some(whole(price.0)),
-                sold: sold.tickets,
-                scanned: sold.scanned,
-                amounts: sold.parts.amounts(),
-            },
-        )
+        rows.map(|((ticket_type, Reverse(price), discount), sold)| SettlementRow {
+            tier: tier.to_owned(),
+            ticket_type: type_of(self.places, first, ticket_type),
+            discount: discount.map(|it| name(it).unwrap_or_default()),
+            price: Some(whole(price.0)),
+            sold: sold.tickets,
+            scanned: sold.scanned,
+            amounts: sold.parts.amounts(),
+        })
         .collect()
     }
 }

@@ -27,11 +27,7 @@ use crate::lists::source;
 const SLICE: usize = 2_000;
 
 /// The settlement of one event, live or archived. The nights of a tour share `unspent`.
-pub async fn read(
-    context: &Context,
-    event: EventId,
-    unspent: &mut Unspent,
-) -> Result<EventSettlement, Problem> {
+pub async fn read(context: &Context, event: EventId, unspent: &mut Unspent) -> Result<EventSettlement, Problem> {
     for shard in context.router()?.shards() {
         context.ensure_current(shard).await?;
     }
@@ -73,10 +69,7 @@ impl Reader {
         };
         for _ in 0..SLICE {
             let Some(id) = orders.pop() else {
-                return Ok(Some((
-                    self.view(&places)?,
-                    self.sales.frozen_credit.clone(),
-                )));
+                return Ok(Some((self.view(&places)?, self.sales.frozen_credit.clone())));
             };
             if let Some(paid) = source::order(context, id)?.filter(|it| it.order.was_paid()) {
                 let scanned = scanned_places(context, &paid.order)?;

@@ -1,17 +1,13 @@
 //! The addresses to which a settlement is sent every morning. Only admins read and change them.
 
-use api_types::event_settlement::{
-    NewSettlementRecipients, SettlementRecipients, SettlementRecipientsQuery,
-};
+use api_types::event_settlement::{NewSettlementRecipients, SettlementRecipients, SettlementRecipientsQuery};
 use api_types::problem::{Code, Problem};
 use base::auth::rights::{is_admin, is_organizer};
 use base::auth::{AuditContext, Task};
 use base::identity::{Caller, Role};
 use base::{Context, rejections, versions};
 use catalogue::backend::{SYSTEM, read_catalogue, read_people};
-use catalogue::settlement_mails::{
-    ENTRIES_PER_MAILBOX_MAX, RECIPIENTS_MAX, Recipient, SettlementScope,
-};
+use catalogue::settlement_mails::{ENTRIES_PER_MAILBOX_MAX, RECIPIENTS_MAX, Recipient, SettlementScope};
 use catalogue::{CatalogueCommand, text};
 use ledger::{BuyerId, Timestamp};
 use people::HouseId;
@@ -47,9 +43,9 @@ impl Contact {
     /// after its person's erasure.
     pub fn is_void(&self, context: &Context, house: u128, person: BuyerId) -> bool {
         read_people(&*context.backend, |people, _| {
-            let has_left = self.admin.is_some_and(|(admin, was_staff)| {
-                !is_admin(people, HouseId(house), BuyerId(admin), was_staff)
-            });
+            let has_left = self
+                .admin
+                .is_some_and(|(admin, was_staff)| !is_admin(people, HouseId(house), BuyerId(admin), was_staff));
             has_left || people.erased_at(person) > Some(Timestamp(self.saved_at))
         })
     }
@@ -96,10 +92,7 @@ pub async fn set(
         .map(|it| format!(" {:016x}", it.person.0 >> 64));
     let subject = if scope.is_tour { "tour" } else { "event" };
     let (id, count) = (text::id(scope.event.0), recipients.len());
-    let about = format!(
-        "{subject} {id}, {count} in all, added:{}",
-        added.collect::<String>()
-    );
+    let about = format!("{subject} {id}, {count} in all, added:{}", added.collect::<String>());
     let entry = audit.entry(context, "event.settlement_recipients", about);
     let command = CatalogueCommand::SetSettlementRecipients {
         scope,
@@ -168,9 +161,8 @@ fn check_mailboxes(
     let excess = read_catalogue(&*context.backend, |it| {
         it.excess_settlement_recipient(scope, recipients)
     });
-    let is_excess = |typed: &String| {
-        Address::typed(typed).is_ok_and(|it| Some(context.config.people.person_id(&it)) == excess)
-    };
+    let is_excess =
+        |typed: &String| Address::typed(typed).is_ok_and(|it| Some(context.config.people.person_id(&it)) == excess);
     let Some(index) = request.emails.iter().position(is_excess) else {
         return Ok(());
     };
@@ -191,17 +183,13 @@ fn sealed(
         let detail = format!("at most {RECIPIENTS_MAX} email addresses");
         return Err(Problem::field("emails", detail).with("max", RECIPIENTS_MAX));
     }
-    let language =
-        language(request.language.as_deref()).map_err(|it| Problem::field("language", it))?;
-    let is_staff = read_people(&*context.backend, |people, _| {
-        is_organizer(people, caller.person)
-    });
+    let language = language(request.language.as_deref()).map_err(|it| Problem::field("language", it))?;
+    let is_staff = read_people(&*context.backend, |people, _| is_organizer(people, caller.person));
     let admin = (caller.role == Role::Organizer).then_some((caller.person.0, is_staff));
     let (secrets, mut recipients) = (&context.config.people, Vec::<Recipient>::new());
     for (index, typed) in request.emails.iter().enumerate() {
         let address = Address::typed(typed).and_then(|it| it.check_deliverable().map(|()| it));
-        let address = address
-            .map_err(|why| Problem::field("emails", why.to_string()).with("index", index))?;
+        let address = address.map_err(|why| Problem::field("emails", why.to_string()).with("index", index))?;
         let person = secrets.person_id(&address);
         let before = known.iter().find(|it| it.person == person);
         let before = before.and_then(|it| in_force(context, scope, it));

@@ -125,12 +125,7 @@ pub struct Sales {
 
 impl Sales {
     /// Adds an order that is or was paid.
-    pub fn add(
-        &mut self,
-        places: &Places<'_>,
-        paid: &PaidOrder,
-        scanned: PlaceMask,
-    ) -> Result<(), Problem> {
+    pub fn add(&mut self, places: &Places<'_>, paid: &PaidOrder, scanned: PlaceMask) -> Result<(), Problem> {
         let (order, posted) = (&paid.order, Totals::of(&paid.postings));
         let (valid, moved, invoice) = (order.valid_places(), order.moved_places(), order.invoice());
         let (mut of_valid, mut of_void) = (Parts::default(), Parts::default());
@@ -138,20 +133,14 @@ impl Sales {
         let mut of_corrected = Parts::default();
         let (mut valid_prices, mut void_prices) = (Vec::<Money>::new(), Vec::<Money>::new());
         let mut void_terms = Vec::<Terms>::new();
-        for (place, line) in (0..)
-            .zip(order.lines())
-            .filter(|(it, _)| !moved.contains(*it))
-        {
+        for (place, line) in (0..).zip(order.lines()).filter(|(it, _)| !moved.contains(*it)) {
             let price = line.price.price.saturating_add(line.price.credit);
             let is_complimentary = line.is_complimentary && price.is_zero();
             let is_admission = !is_complimentary && !places.record().plan.is_extra(line.section);
             let (rate, fee) = self.terms(places, invoice.as_ref(), place, &line)?;
             let taxed = Part::Taxed(rate.unwrap_or(0));
             let in_price = fee.map_or(Money::ZERO, |fee| fee.min(price));
-            let parts = [
-                (Part::Fee, in_price.signed()),
-                (taxed, (price - in_price).signed()),
-            ];
+            let parts = [(Part::Fee, in_price.signed()), (taxed, (price - in_price).signed())];
             let parts = Parts(parts.into());
             if !valid.contains(place) {
                 of_void.add(&parts);
@@ -187,13 +176,8 @@ impl Sales {
         // prevented its refund.
         let kept = (-posted.balance(Account::Fees)).max(0);
         let lost = (rest - kept).clamp(0, chargebacks);
-        let is_corrected =
-            posted.net(PostingKind::Refund) + posted.net(PostingKind::ProviderRefund) > 0;
-        let of_retained = if is_corrected {
-            &of_corrected
-        } else {
-            &of_void
-        };
+        let is_corrected = posted.net(PostingKind::Refund) + posted.net(PostingKind::ProviderRefund) > 0;
+        let of_retained = if is_corrected { &of_corrected } else { &of_void };
         let divide = |amount: i128, first: &Parts, second: &Parts| {
             if first.sum() > 0 {
                 first.divide(amount)
@@ -205,11 +189,9 @@ impl Sales {
             self.charged_back.add(&divide(lost, &of_void, &of_valid));
         }
         if rest > lost {
-            self.retained
-                .add(&divide(rest - lost, of_retained, &of_valid));
+            self.retained.add(&divide(rest - lost, of_retained, &of_valid));
         } else if rest < 0 {
-            self.other_refunds
-                .add(&divide(rest, &of_valid, &of_corrected));
+            self.other_refunds.add(&divide(rest, &of_valid, &of_corrected));
         }
         if lost > 0 || rest > 0 && !is_corrected {
             for (rate, fee) in void_terms {

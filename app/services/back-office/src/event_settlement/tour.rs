@@ -4,8 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use api_types::event_settlement::{
-    EventSettlement, SettlementGroup, SettlementHold, SettlementNight, SettlementPlaces,
-    SettlementRow,
+    EventSettlement, SettlementGroup, SettlementHold, SettlementNight, SettlementPlaces, SettlementRow,
 };
 use api_types::problem::Problem;
 use base::archive::AnyEvent;
@@ -46,9 +45,7 @@ async fn nights(context: &Context, member: &EventRecord) -> Result<Vec<Arc<Event
             || matches!(event, AnyEvent::Live(_))
             || member.plan.rules.tour.is_some() && Some(event.created_at()) >= since;
         if may_belong {
-            nights.extend(
-                Some(context.whole_record(&event).await?).filter(|it| it.plan.tour_id() == tour),
-            );
+            nights.extend(Some(context.whole_record(&event).await?).filter(|it| it.plan.tour_id() == tour));
         }
     }
     nights.sort_by_key(|it| (it.details.starts_at, it.created_at));
@@ -144,8 +141,6 @@ fn sum_of_places<'a>(all: impl Iterator<Item = &'a SettlementPlaces>) -> Settlem
         }
     }
     let holds = holds.into_iter();
-    sum.holds = holds
-        .map(|(name, seats)| SettlementHold { name, seats })
-        .collect();
+    sum.holds = holds.map(|(name, seats)| SettlementHold { name, seats }).collect();
     sum
 }

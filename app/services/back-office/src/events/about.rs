@@ -20,19 +20,10 @@ const TEXT_CHARS_MAX: usize = 10_000;
 ///
 /// # Errors
 /// The first field that is not valid.
-pub(crate) fn apply_about(
-    about: &About,
-    context: &Context,
-    details: &mut EventDetails,
-) -> Result<(), Problem> {
+pub(crate) fn apply_about(about: &About, context: &Context, details: &mut EventDetails) -> Result<(), Problem> {
     for (field, given, max, known) in [
         ("town", &about.town, LINE_CHARS_MAX, &mut details.town),
-        (
-            "address",
-            &about.address,
-            LINE_CHARS_MAX,
-            &mut details.address,
-        ),
+        ("address", &about.address, LINE_CHARS_MAX, &mut details.address),
         ("seller", &about.seller, LINE_CHARS_MAX, &mut details.seller),
         (
             "description",
@@ -59,12 +50,7 @@ pub(crate) fn apply_about(
         }
     }
     let (given, known) = (&about.translations, &mut details.translations);
-    translations::merge(
-        "about.translations",
-        given,
-        known,
-        translations::EVENT_BYTES_MAX,
-    )?;
+    translations::merge("about.translations", given, known, translations::EVENT_BYTES_MAX)?;
     if let Some(zone) = &about.time_zone {
         if !zone.is_empty() && jiff::tz::TimeZone::get(zone).is_err() {
             let detail = "no such time zone; write it as in Europe/Berlin";
@@ -74,8 +60,7 @@ pub(crate) fn apply_about(
     }
     let time = |field: &str, given: &Option<String>, known: &mut Option<Timestamp>| {
         if let Some(given) = given {
-            let invalid =
-                || Problem::field(format!("about.{field}"), "an RFC 3339 time since 1970");
+            let invalid = || Problem::field(format!("about.{field}"), "an RFC 3339 time since 1970");
             *known = Some(text::parse_time(given).ok_or_else(invalid)?);
         }
         Ok::<_, Problem>(())
@@ -83,33 +68,19 @@ pub(crate) fn apply_about(
     time("starts_at", &about.starts_at, &mut details.starts_at)?;
     time("doors_at", &about.doors_at, &mut details.doors_at)?;
     time("ends_at", &about.ends_at, &mut details.ends_at)?;
-    time(
-        "sale_ends_at",
-        &about.sale_ends_at,
-        &mut details.sale_ends_at,
-    )?;
+    time("sale_ends_at", &about.sale_ends_at, &mut details.sale_ends_at)?;
     let is_before = |end: Option<Timestamp>, start| end.is_some_and(|end| Some(end) <= start);
     if is_before(details.ends_at, details.starts_at) {
-        return Err(Problem::invalid(
-            "about.ends_at",
-            FieldCause::EndsBeforeStart,
-        ));
+        return Err(Problem::invalid("about.ends_at", FieldCause::EndsBeforeStart));
     }
-    if about.sale_ends_at.is_some() && is_before(details.sale_ends_at, Some(context.backend.now()))
-    {
-        return Err(Problem::invalid(
-            "about.sale_ends_at",
-            FieldCause::TimeInPast,
-        ));
+    if about.sale_ends_at.is_some() && is_before(details.sale_ends_at, Some(context.backend.now())) {
+        return Err(Problem::invalid("about.sale_ends_at", FieldCause::TimeInPast));
     }
     if about.starts_at.is_some() && details.starts_at <= Some(context.backend.now()) {
         return Err(Problem::invalid("about.starts_at", FieldCause::TimeInPast));
     }
     if details.doors_at > details.starts_at {
-        return Err(Problem::invalid(
-            "about.doors_at",
-            FieldCause::DoorsAfterStart,
-        ));
+        return Err(Problem::invalid("about.doors_at", FieldCause::DoorsAfterStart));
     }
     if let Some(age) = about.age_min {
         if age > 99 {
@@ -141,10 +112,7 @@ pub(crate) fn apply_about(
         details.picture = None;
     } else if let Some(picture) = &about.picture {
         if context.picture(picture).is_none() {
-            return Err(Problem::invalid(
-                "about.picture",
-                FieldCause::PictureUnknown,
-            ));
+            return Err(Problem::invalid("about.picture", FieldCause::PictureUnknown));
         }
         details.picture = text::parse_id(picture).map(DocumentId);
     }

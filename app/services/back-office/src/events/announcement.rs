@@ -37,9 +37,7 @@ pub(crate) fn announced_change(
     let keeps_days = has_other_start && !has_moved_day && details.days.iter().any(stays);
     // In another time zone, the same instant can be another time than the one on the tickets.
     let reads_otherwise = |at| same_clock(at, &before.time_zone, &details.time_zone) != at;
-    let is_new = |old: Option<Timestamp>, new| {
-        (old != new || old.is_some_and(reads_otherwise)) && !keeps_days
-    };
+    let is_new = |old: Option<Timestamp>, new| (old != new || old.is_some_and(reads_otherwise)) && !keeps_days;
     let has_new_start = is_new(before.starts_at, details.starts_at);
     let has_new_doors = is_new(before.doors_at, details.doors_at);
     if has_new_start {

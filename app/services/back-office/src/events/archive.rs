@@ -3,9 +3,7 @@
 use std::cmp::Reverse;
 use std::sync::Arc;
 
-use api_types::events::{
-    ArchiveState, ArchiveView, ArchivedList, ArchivedQuery, ArchivedSummary, ListQuery,
-};
+use api_types::events::{ArchiveState, ArchiveView, ArchivedList, ArchivedQuery, ArchivedSummary, ListQuery};
 use api_types::problem::Problem;
 use base::Context;
 use base::archive::{AnyEvent, request_archive, request_restore};
@@ -36,15 +34,9 @@ struct Entry {
 }
 
 /// Whether an event is archived.
-pub async fn show(
-    context: &Context,
-    caller: Caller,
-    event_id: &str,
-) -> Result<ArchiveView, Problem> {
+pub async fn show(context: &Context, caller: Caller, event_id: &str) -> Result<ArchiveView, Problem> {
     let event = parse_event_id(event_id)?;
-    Ok(authorize(context, &caller, Task::Figures, event)
-        .await?
-        .view)
+    Ok(authorize(context, &caller, Task::Figures, event).await?.view)
 }
 
 /// Archives or restores an event for a member of its house.
@@ -74,22 +66,13 @@ pub async fn carry_out(
     let known = current(context, event).await?.event;
     let about = format!("{} {:?}", text::id(event.0), known.name());
     match action {
-        Action::Archive => {
-            request_archive(context, event, audit_entry("event.archive", about)).await?
-        }
-        Action::Restore => {
-            request_restore(context, event, audit_entry("event.restore", about)).await?
-        }
+        Action::Archive => request_archive(context, event, audit_entry("event.archive", about)).await?,
+        Action::Restore => request_restore(context, event, audit_entry("event.restore", about)).await?,
     };
     Ok(local(context, event).ok_or_else(unknown_event)?.view)
 }
 
-async fn authorize(
-    context: &Context,
-    caller: &Caller,
-    task: Task,
-    event: EventId,
-) -> Result<Entry, Problem> {
+async fn authorize(context: &Context, caller: &Caller, task: Task, event: EventId) -> Result<Entry, Problem> {
     let entry = current(context, event).await?;
     let (rights, house) = (context.rights(caller), HouseId(entry.event.organizer()));
     if rights.may_at(task, event, house) {
@@ -171,11 +154,7 @@ pub async fn list(
     context.calculations.run(client, page).await
 }
 
-fn position(
-    starts_at: Option<Timestamp>,
-    created_at: Timestamp,
-    event: EventId,
-) -> (Reverse<Timestamp>, EventId) {
+fn position(starts_at: Option<Timestamp>, created_at: Timestamp, event: EventId) -> (Reverse<Timestamp>, EventId) {
     (Reverse(starts_at.unwrap_or(created_at)), event)
 }
 

@@ -18,11 +18,7 @@ use super::production::catch_up;
 use crate::rules::change_rules;
 
 /// The terms, and the tickets that wait for a transfer.
-pub async fn show(
-    context: &Context,
-    caller: Caller,
-    id: &str,
-) -> Result<TransferTermsView, Problem> {
+pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<TransferTermsView, Problem> {
     let record = context.event(parse_event_id(id)?)?;
     context.require(&caller, Task::Sale, &record)?;
     view(context, &record)
@@ -37,15 +33,7 @@ pub async fn set(
     query: VersionQuery,
     terms: TransferTerms,
 ) -> Result<TransferTermsView, Problem> {
-    change(
-        context,
-        caller,
-        audit,
-        id,
-        query.expected_version,
-        Some(terms),
-    )
-    .await
+    change(context, caller, audit, id, query.expected_version, Some(terms)).await
 }
 
 /// Ends the offer.
@@ -83,11 +71,7 @@ async fn change(
     view(context, &record)
 }
 
-fn read(
-    context: &Context,
-    record: &EventRecord,
-    terms: TransferTerms,
-) -> Result<BankTransferTerms, Problem> {
+fn read(context: &Context, record: &EventRecord, terms: TransferTerms) -> Result<BankTransferTerms, Problem> {
     let check = |field: &'static str, value: u32, range: RangeInclusive<u32>| {
         let refusal = || Problem::field(field, format!("{} to {}", range.start(), range.end()));
         range.contains(&value).then_some(()).ok_or_else(refusal)
@@ -97,10 +81,7 @@ fn read(
     check("unpaid_seats_max", terms.unpaid_seats_max, 1..=1_000_000)?;
     let house = context.house_of(record);
     if house.is_none_or(|house| house.bank_account.is_none()) {
-        return Err(unavailable(
-            "no_account",
-            "set the house's bank_account first",
-        ));
+        return Err(unavailable("no_account", "set the house's bank_account first"));
     }
     Ok(BankTransferTerms {
         days_to_pay: terms.days_to_pay,

@@ -13,9 +13,7 @@ use base::events::parse_event_id;
 use base::identity::Caller;
 use base::text_fields::is_line;
 use catalogue::backend::SYSTEM;
-use catalogue::blocks::{
-    BLOCK_NAME_CHARS_MAX, BLOCKS_PER_EVENT_MAX, EventSeat, NamedBlock, is_blocked,
-};
+use catalogue::blocks::{BLOCK_NAME_CHARS_MAX, BLOCKS_PER_EVENT_MAX, EventSeat, NamedBlock, is_blocked};
 use catalogue::{CatalogueCommand, CorrectEvent, EventDetails, EventRecord, seat_ids, text};
 use ledger::events::{Grid, Layout, Sale};
 use ledger::{SectionNo, Timestamp};
@@ -34,11 +32,7 @@ const IMPORTED_BLOCK: &str = "Imported tickets";
 type Seats = BTreeSet<EventSeat>;
 
 /// The named blocks of an event.
-pub async fn list(
-    context: &Context,
-    caller: Caller,
-    event_id: &str,
-) -> Result<NamedBlockList, Problem> {
+pub async fn list(context: &Context, caller: Caller, event_id: &str) -> Result<NamedBlockList, Problem> {
     let event = parse_event_id(event_id)?;
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(SYSTEM, deadline).await?;
@@ -67,10 +61,7 @@ pub async fn change(
 ) -> Result<BlockingAnswer, Problem> {
     let event = parse_event_id(event_id)?;
     let (blocked, released) = (request.block.len(), request.release.len());
-    let mut about = format!(
-        "{} {blocked} blocked {released} released",
-        text::id(event.0)
-    );
+    let mut about = format!("{} {blocked} blocked {released} released", text::id(event.0));
     if request.release_all {
         about.push_str(", named block released");
     } else if request.release_at.is_some() {
@@ -144,9 +135,7 @@ fn changed_block(
     let blocks = record.details.blocks.iter();
     let named: Seats = blocks.flat_map(NamedBlock::seats).collect();
     let mut added = seats.clone();
-    added.retain(|seat| {
-        request.include_unnamed || named.contains(seat) || !is_blocked(&record.plan.sections, *seat)
-    });
+    added.retain(|seat| request.include_unnamed || named.contains(seat) || !is_blocked(&record.plan.sections, *seat));
     if added.is_empty() && !seats.is_empty() {
         let detail = "all these seats are blocked without a name; set this field to name them";
         return Err(Problem::field("include_unnamed", detail));
@@ -268,9 +257,7 @@ fn read_seats(record: &EventRecord, field: &str, ids: &[String]) -> Result<Seats
     check_seats_count(field, ids)?;
     let seats = ids.iter().enumerate().map(|(number, id)| {
         let seat = named_seat(record, id).filter(|seat| grid_of(record, *seat).is_some());
-        seat.ok_or_else(|| {
-            Problem::new(Code::SEAT_UNKNOWN, "no such seat").at(format!("{field}[{number}]"))
-        })
+        seat.ok_or_else(|| Problem::new(Code::SEAT_UNKNOWN, "no such seat").at(format!("{field}[{number}]")))
     });
     seats.collect()
 }

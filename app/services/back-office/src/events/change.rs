@@ -12,8 +12,8 @@ use base::identity::Caller;
 use base::{Context, rejections, versions};
 use catalogue::blocks::is_blocked;
 use catalogue::{
-    AuditEntry, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, ChangeDetails,
-    CorrectEvent, EventRecord, ProductionId, text,
+    AuditEntry, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, ChangeDetails, CorrectEvent, EventRecord,
+    ProductionId, text,
 };
 use ledger::{EventId, Timestamp};
 use sale::events::tour::Members;
@@ -65,11 +65,7 @@ pub async fn change(
         context.require(&caller, Task::Sale, record)?;
         versions::require(request.expected_version, record.plan.version)?;
         let rules = &record.plan.rules;
-        if rules.tour.is_some()
-            && request
-                .max_per_buyer
-                .is_some_and(|it| it != rules.buyer_seats_max)
-        {
+        if rules.tour.is_some() && request.max_per_buyer.is_some_and(|it| it != rules.buyer_seats_max) {
             for night in Members::of(context, record).nights {
                 context.require(&caller, Task::Sale, &night)?;
             }
@@ -80,9 +76,8 @@ pub async fn change(
             _ => Vec::new(),
         };
         let is_unprotected = |it: &ChangeDetails| !it.details.has_resale_protection;
-        protected = (record.details.has_resale_protection
-            && change.as_ref().is_some_and(is_unprotected))
-        .then(|| Box::new(record.clone()));
+        protected = (record.details.has_resale_protection && change.as_ref().is_some_and(is_unprotected))
+            .then(|| Box::new(record.clone()));
         let command = change_command(&request, context, record, change)?;
         Ok(command.filter(|_| !check))
     });
@@ -194,18 +189,14 @@ fn change_command(
     for places in &mut imported {
         places.deduct_from(&mut sections);
     }
-    let is_same = rules == record.plan.rules
-        && sections == record.plan.sections
-        && imported == record.details.imported;
+    let is_same = rules == record.plan.rules && sections == record.plan.sections && imported == record.details.imported;
     if change.is_none() && is_same {
         return Ok(None);
     }
     let unchanged = no_correction(record);
     let mut change = change.unwrap_or(unchanged.change);
     change.details.imported = imported;
-    change
-        .details
-        .retain_named_seats(|seat| is_blocked(&sections, seat));
+    change.details.retain_named_seats(|seat| is_blocked(&sections, seat));
     let correction = CorrectEvent {
         change,
         rules,
@@ -214,11 +205,7 @@ fn change_command(
     Ok(Some(CatalogueCommand::CorrectEvent(Box::new(correction))))
 }
 
-fn check_changeable(
-    request: &ChangeRequest,
-    record: &EventRecord,
-    now: Timestamp,
-) -> Result<(), Problem> {
+fn check_changeable(request: &ChangeRequest, record: &EventRecord, now: Timestamp) -> Result<(), Problem> {
     if !record.details.is_changeable(now) {
         return Err(Problem::new(Code::TRANSITION_ILLEGAL, "the event is over"));
     }
@@ -250,10 +237,7 @@ fn changed_texts(
     } else {
         context.hall_of(record)?
     };
-    let (names, hall) = (
-        &record.section_names[..],
-        loaded.as_ref().map(|it| &it.hall),
-    );
+    let (names, hall) = (&record.section_names[..], loaded.as_ref().map(|it| &it.hall));
     ticket_types::apply(&request.ticket_types, (names, hall), &mut details)?;
     let moved = follow_start(request, &details, now)?;
     let mut details = moved.details;

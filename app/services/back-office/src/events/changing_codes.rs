@@ -9,11 +9,7 @@ use ledger::ShardId;
 
 /// # Errors
 /// Codes are to change from now on, and tickets are sold already.
-pub(crate) fn check(
-    context: &Context,
-    record: &EventRecord,
-    details: &EventDetails,
-) -> Result<(), Problem> {
+pub(crate) fn check(context: &Context, record: &EventRecord, details: &EventDetails) -> Result<(), Problem> {
     if details.changing_codes && !record.details.changing_codes && has_sold(context, record)? {
         let detail = "tickets are sold already, and people have printed their codes";
         return Err(Problem::field("about.changing_codes", detail));

@@ -92,11 +92,7 @@ pub(crate) fn request_like(
 
 /// Lets the areas of a copy open, and their price tiers end, at the same times as those of the `original`. `request` is the result of
 /// [`request_like`] for `starts_at`. An area that would open too late for an earlier date keeps its shifted times.
-pub(crate) fn sell_areas_together(
-    request: &mut CreateRequest,
-    original: &EventRecord,
-    starts_at: Timestamp,
-) {
+pub(crate) fn sell_areas_together(request: &mut CreateRequest, original: &EventRecord, starts_at: Timestamp) {
     for (area, original) in request.areas.iter_mut().zip(&original.details.areas) {
         let end = area.ends_at.as_deref().and_then(text::parse_time);
         if original.opens_at >= end.or(Some(starts_at)) {
@@ -152,10 +148,7 @@ fn rectangular(record: &EventRecord) -> Vec<SectionRequest> {
             accessible,
         }
     };
-    sections
-        .take(record.plan.base_section_count())
-        .map(section)
-        .collect()
+    sections.take(record.plan.base_section_count()).map(section).collect()
 }
 
 /// The sections of an event are those of its hall, in the same order.
@@ -179,17 +172,13 @@ fn held_back(hall: &Hall, plans: &[SectionPlan]) -> Vec<HeldBack> {
     let mut by_row: BTreeMap<(&str, &str), Vec<String>> = BTreeMap::new();
     for (section, plan) in hall.sections.iter().zip(plans) {
         let Layout::Seated(Grid {
-            blocked,
-            seats_per_row,
-            ..
+            blocked, seats_per_row, ..
         }) = &plan.layout
         else {
             continue;
         };
         for seat in blocked {
-            if let Some((row, chair)) =
-                section.chair(seat.0 / seats_per_row, seat.0 % seats_per_row)
-            {
+            if let Some((row, chair)) = section.chair(seat.0 / seats_per_row, seat.0 % seats_per_row) {
                 let block = &*hall.block_of(section).name;
                 let seats = by_row.entry((block, &row.label)).or_default();
                 seats.push(chair.number.to_string());

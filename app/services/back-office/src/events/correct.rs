@@ -33,11 +33,7 @@ pub(crate) fn corrected_plan(
     let start = record.details.starts_at.unwrap_or(rules.opens_at);
     let mut request = request_like(context, record, start)?;
     let hall = context.hall_of(record)?;
-    apply_corrections(
-        change_request,
-        &mut request,
-        hall.as_ref().map(|loaded| &loaded.hall),
-    )?;
+    apply_corrections(change_request, &mut request, hall.as_ref().map(|loaded| &loaded.hall))?;
     let draw = rules.queue.as_ref().map(|queue| queue.draw.clone());
     let valid = validate_event(&request, draw, hall.as_ref().map(|loaded| &loaded.hall))?;
     let opens_at = match &change_request.opens_at {
@@ -58,12 +54,7 @@ pub(crate) fn corrected_plan(
     let mut sections: Vec<SectionPlan> = sections.collect();
     sections.extend_from_slice(&record.plan.sections[sections.len()..]);
     let places = Places::of(context, record)?;
-    set_prices(
-        &change_request.ticket_types,
-        &places,
-        details,
-        &mut sections,
-    )?;
+    set_prices(&change_request.ticket_types, &places, details, &mut sections)?;
     let first_shard = record.plan.first_shard();
     plan_sections(&change_request.areas, details, first_shard, &mut sections)?;
     let rules = with_kept_sections(rules, &record.plan.sections, &sections);
@@ -71,15 +62,12 @@ pub(crate) fn corrected_plan(
 }
 
 /// While seats are kept for the waiting list, so are the tiers that go on sale. The list's next pass releases those that it does not need.
-fn with_kept_sections(
-    mut rules: EventRules,
-    before: &[SectionPlan],
-    after: &[SectionPlan],
-) -> EventRules {
+fn with_kept_sections(mut rules: EventRules, before: &[SectionPlan], after: &[SectionPlan]) -> EventRules {
     let is_online = |section: &SectionPlan| {
-        section.area.as_ref().is_none_or(|area| {
-            !area.is_extra() && matches!(area.audience, Audience::Public | Audience::Code)
-        })
+        section
+            .area
+            .as_ref()
+            .is_none_or(|area| !area.is_extra() && matches!(area.audience, Audience::Public | Audience::Code))
     };
     let kept = &mut rules.standby_sections;
     if !kept.is_empty() {
@@ -111,25 +99,13 @@ fn apply_corrections(
     request: &mut CreateRequest,
     hall: Option<&Hall>,
 ) -> Result<(), Problem> {
-    at_most(
-        "sections",
-        change_request.sections.len(),
-        SECTIONS_PER_EVENT_MAX,
-    )?;
-    at_most(
-        "prices",
-        change_request.prices.len(),
-        SECTIONS_PER_EVENT_MAX,
-    )?;
+    at_most("sections", change_request.sections.len(), SECTIONS_PER_EVENT_MAX)?;
+    at_most("prices", change_request.prices.len(), SECTIONS_PER_EVENT_MAX)?;
     if let Some(opens_at) = &change_request.opens_at {
         request.opens_at.clone_from(opens_at);
     }
-    request.max_per_order = change_request
-        .max_per_order
-        .unwrap_or(request.max_per_order);
-    request.max_per_buyer = change_request
-        .max_per_buyer
-        .unwrap_or(request.max_per_buyer);
+    request.max_per_order = change_request.max_per_order.unwrap_or(request.max_per_order);
+    request.max_per_buyer = change_request.max_per_buyer.unwrap_or(request.max_per_buyer);
     for (name, price) in &change_request.prices {
         // The present price stands under the category's key, and would come before one under its name.
         let mut categories = hall.iter().flat_map(|hall| &hall.categories);
@@ -199,11 +175,7 @@ fn corrected(known: &SectionPlan, section: ValidSection, has_hall: bool) -> Sect
     }
 }
 
-fn check_opening(
-    context: &Context,
-    record: &EventRecord,
-    opens_at: Timestamp,
-) -> Result<(), Problem> {
+fn check_opening(context: &Context, record: &EventRecord, opens_at: Timestamp) -> Result<(), Problem> {
     let (rules, now) = (&record.plan.rules, context.backend.now());
     if opens_at != rules.opens_at {
         if !context.is_scheduled(record) || rules.opens_at <= now {

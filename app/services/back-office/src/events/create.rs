@@ -67,29 +67,14 @@ pub async fn create(
         }
         return Ok(Creation::Created(created_answer(&known)));
     }
-    if request
-        .about
-        .as_ref()
-        .is_none_or(|about| about.tax.is_none())
-    {
+    if request.about.as_ref().is_none_or(|about| about.tax.is_none()) {
         details.tax = house_tax(context, house).await?;
     }
     let (mut waiting_room_shard, mut shards) = choose_shards(context, event)?;
     let draw = public_draw(context, secret.try_into().expect("32 bytes"));
-    let valid = validate_event(
-        &request,
-        Some(draw),
-        hall.as_ref().map(|loaded| &loaded.hall),
-    )?;
+    let valid = validate_event(&request, Some(draw), hall.as_ref().map(|loaded| &loaded.hall))?;
     check_end(&details, &valid.rules)?;
-    let night = night::joinable(
-        context,
-        caller,
-        house,
-        &request,
-        valid.sections.len().max(1),
-    )
-    .await?;
+    let night = night::joinable(context, caller, house, &request, valid.sections.len().max(1)).await?;
     let mut spread = request.spread;
     if let Some(night) = &night {
         shards = Vec::from_iter(night.plan.shards());
@@ -111,9 +96,7 @@ pub async fn create(
     areas::describe(&change, &mut details)?;
     let first_shard = sections.first().map_or(shards[0], |it| it.shard);
     areas::plan_sections(&request.areas, &details, first_shard, &mut sections)?;
-    let section_names = details
-        .section_names(&names, sections.len())
-        .unwrap_or(names);
+    let section_names = details.section_names(&names, sections.len()).unwrap_or(names);
     let mut rules = EventRules {
         waiting_room_shard,
         after_sale: details.after_sale,
@@ -131,13 +114,7 @@ pub async fn create(
         }
     }
     super::sale::check_verification_at_turn(context, &rules, "queue.verify_at_turn")?;
-    payment_rate::fit(
-        context,
-        event,
-        house.0,
-        &mut rules,
-        "queue.admit_per_minute",
-    )?;
+    payment_rate::fit(context, event, house.0, &mut rules, "queue.admit_per_minute")?;
     let mut record = EventRecord {
         plan: EventPlan {
             event,
@@ -284,9 +261,7 @@ fn in_shards(
     let zone = |it: &ValidSection| ((it.tier, it.price), it.layout.capacity());
     let capacities: Vec<_> = sections.iter().map(zone).collect();
     let capacity = capacities.iter().map(|(_, it)| u64::from(*it)).sum();
-    let nodes = read_catalogue(&*context.backend, |it| {
-        it.registry().placement().shard_voters().len()
-    });
+    let nodes = read_catalogue(&*context.backend, |it| it.registry().placement().shard_voters().len());
     let spread = spread.unwrap_or_else(|| default_shard_count(capacity, nodes));
     let used = &shards[..usize::from(spread).clamp(1, shards.len())];
     let shards = assign_sections(used, &capacities);
@@ -308,10 +283,7 @@ pub(crate) fn public_draw(context: &Context, pseudonym_key: [u8; 32]) -> DrawRul
     } else {
         Beacon::Quicknet
     };
-    DrawRules::Public {
-        beacon,
-        pseudonym_key,
-    }
+    DrawRules::Public { beacon, pseudonym_key }
 }
 
 /// Tells a repeated request from a different one with the same `Idempotency-Key`. The event's rules cannot be

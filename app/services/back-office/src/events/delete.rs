@@ -8,12 +8,7 @@ use base::{Context, rejections};
 use catalogue::{CatalogueCommand, CatalogueRejection, EventRecord, text};
 
 /// Deletes an event.
-pub async fn delete(
-    context: &Context,
-    caller: Caller,
-    audit: AuditContext,
-    event_id: &str,
-) -> Result<(), Problem> {
+pub async fn delete(context: &Context, caller: Caller, audit: AuditContext, event_id: &str) -> Result<(), Problem> {
     let event = parse_event_id(event_id)?;
     let record = context.event_to_change(event).await?;
     context.require(&caller, Task::Sale, &record)?;

@@ -10,10 +10,7 @@ use ledger::events::AfterSale;
 ///
 /// # Errors
 /// The first field that is not valid.
-pub(crate) fn apply_rules(
-    rules: &AfterSaleRules,
-    details: &mut EventDetails,
-) -> Result<(), Problem> {
+pub(crate) fn apply_rules(rules: &AfterSaleRules, details: &mut EventDetails) -> Result<(), Problem> {
     for (name, terms) in [("returns", rules.returns), ("resale", rules.resale)] {
         if terms.is_some_and(|terms| terms.kept > WHOLE) {
             let field = format!("about.after_sale.{name}.kept");
@@ -28,8 +25,7 @@ pub(crate) fn apply_rules(
         let field = format!("about.after_sale.{name}");
         let invalid = || Problem::field(field, "an RFC 3339 time since 1970");
         let at = given.as_deref();
-        at.map(|at| text::parse_time(at).ok_or_else(invalid))
-            .transpose()
+        at.map(|at| text::parse_time(at).ok_or_else(invalid)).transpose()
     };
     details.returns_end_at = time("returns_end_at", &rules.returns_end_at)?;
     details.after_sale = AfterSale {

@@ -48,34 +48,20 @@ pub(crate) fn sections(
     let seats = held_back.iter().map(|held| selections_of(held).count());
     at_most("held_back", seats.sum(), HELD_BACK_MAX)?;
     // Both names are compared for each of the entry's seats.
-    let is_long = |held: &HeldBack| {
-        held.block
-            .len()
-            .max(held.row.as_ref().map_or(0, String::len))
-            > NAME_BYTES_MAX
-    };
+    let is_long = |held: &HeldBack| held.block.len().max(held.row.as_ref().map_or(0, String::len)) > NAME_BYTES_MAX;
     if let Some(at) = held_back.iter().position(is_long) {
         return Err(no_such_seats(at));
     }
-    let known = |name: &String| {
-        hall.categories
-            .iter()
-            .any(|category| category.is_called(name))
-    };
+    let known = |name: &String| hall.categories.iter().any(|category| category.is_called(name));
     if let Some(key) = prices.keys().find(|key| !known(key)) {
-        let describe =
-            |category: &charts::Category| format!("{} ({})", category.key, category.name);
+        let describe = |category: &charts::Category| format!("{} ({})", category.key, category.name);
         let known = hall.categories.iter().map(describe).collect();
         return Err(Problem::invalid(
             format!("prices.{key}"),
             FieldCause::CategoryUnknown { known },
         ));
     }
-    let used: BTreeSet<u8> = hall
-        .sections
-        .iter()
-        .map(|section| section.category)
-        .collect();
+    let used: BTreeSet<u8> = hall.sections.iter().map(|section| section.category).collect();
     let mut by_category = BTreeMap::new();
     for number in used {
         let category = &hall.categories[usize::from(number)];
@@ -121,13 +107,8 @@ pub(crate) fn sections(
     let sections = numbered.map(|(section, best)| {
         let prices = &by_category[&section.category];
         let layout = match &section.places {
-            Places::Standing { capacity } => Layout::Standing {
-                capacity: *capacity,
-            },
-            Places::Seated {
-                rows,
-                seats_per_row,
-            } => {
+            Places::Standing { capacity } => Layout::Standing { capacity: *capacity },
+            Places::Seated { rows, seats_per_row } => {
                 let block = hall.block_of(section).name.as_str();
                 let has_selections = blocks.contains(block);
                 let is_held_back = |row: u16, chair: &Chair| {
@@ -160,8 +141,7 @@ pub(crate) fn sections(
         (section.name.clone(), valid)
     });
     let sections = sections.collect();
-    let is_found =
-        |held: &HeldBack| selections_of(held).any(|selection| found[positions[&selection]]);
+    let is_found = |held: &HeldBack| selections_of(held).any(|selection| found[positions[&selection]]);
     match held_back.iter().position(|held| !is_found(held)) {
         None => Ok(sections),
         Some(at) => Err(no_such_seats(at)),
@@ -173,12 +153,7 @@ fn no_such_seats(at: usize) -> Problem {
     Problem::field(format!("held_back[{at}]"), detail)
 }
 
-fn grid(
-    section: &Section,
-    rows: u16,
-    seats_per_row: u16,
-    mut is_held_back: impl FnMut(u16, &Chair) -> bool,
-) -> Grid {
+fn grid(section: &Section, rows: u16, seats_per_row: u16, mut is_held_back: impl FnMut(u16, &Chair) -> bool) -> Grid {
     let mut grid = Grid {
         rows,
         seats_per_row,

@@ -41,10 +41,7 @@ pub(super) async fn joinable(
     }
     let min = night.plan.shards().len();
     if sections < min {
-        return Err(Problem::invalid(
-            "night_of",
-            FieldCause::TooFewSections { min },
-        ));
+        return Err(Problem::invalid("night_of", FieldCause::TooFewSections { min }));
     }
     if Members::of(context, &night).nights.len() >= NIGHTS_PER_TOUR_MAX {
         let detail = format!("a tour has at most {NIGHTS_PER_TOUR_MAX} nights; archive past ones");
@@ -72,27 +69,19 @@ pub(crate) fn tour_of(night: &EventRecord) -> Tour {
 }
 
 /// Makes an event the first night of a tour, unless it is in one. By itself, that changes nothing for its buyers.
-pub(crate) async fn begin_tour(
-    context: &Context,
-    audit: &AuditContext,
-    night: &EventRecord,
-) -> Result<(), Problem> {
+pub(crate) async fn begin_tour(context: &Context, audit: &AuditContext, night: &EventRecord) -> Result<(), Problem> {
     let event = night.plan.event;
     let entry = audit.entry(context, "tour.create", text::id(event.0));
     let begin = |record: &EventRecord| {
         let (plan, tour) = (&record.plan, Some(Tour::beginning_with(&record.plan)));
-        Ok(plan
-            .rules
-            .tour
-            .is_none()
-            .then(|| CatalogueCommand::ChangeRules {
-                event,
-                expected: plan.version,
-                rules: Box::new(EventRules {
-                    tour,
-                    ..plan.rules.clone()
-                }),
-            }))
+        Ok(plan.rules.tour.is_none().then(|| CatalogueCommand::ChangeRules {
+            event,
+            expected: plan.version,
+            rules: Box::new(EventRules {
+                tour,
+                ..plan.rules.clone()
+            }),
+        }))
     };
     save(context, event, &entry, begin).await.map(drop)
 }

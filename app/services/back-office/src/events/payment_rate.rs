@@ -42,15 +42,13 @@ pub(crate) fn fit(
         usable.flat_map(|(first, second)| std::iter::once(first).chain(second))
     };
     let events: Vec<_> = read_catalogue(&*context.backend, |it| it.events().cloned().collect());
-    let shares_account =
-        |other| accounts(other).any(|it| accounts(house).any(|own| own.name == it.name));
+    let shares_account = |other| accounts(other).any(|it| accounts(house).any(|own| own.name == it.name));
     let others = events.iter().filter(|it| shares_account(it.organizer));
     let others = others.map(|record| &record.plan);
     // The waiting rooms of a tour's nights stay closed during its phases.
     let tour = rules.phase().and(rules.tour.as_ref()).map(|it| it.id);
-    let others = others.filter(|it| {
-        it.is_phase() || Some(it.tour_id()) != tour && it.rules.phases_until() <= it.rules.opens_at
-    });
+    let others =
+        others.filter(|it| it.is_phase() || Some(it.tour_id()) != tour && it.rules.phases_until() <= it.rules.opens_at);
     let others = others.filter(|plan| {
         let apart_ms = plan.rules.opens_at.0.abs_diff(rules.opens_at.0);
         plan.event != event && !plan.rules.sale.is_over() && apart_ms < RUSH_MS
@@ -70,11 +68,7 @@ pub(crate) fn fit(
     if let Some(queue) = &mut rules.queue
         && fitting < asked
     {
-        tracing::info!(
-            asked,
-            fitting,
-            "the payment account serves fewer people a minute"
-        );
+        tracing::info!(asked, fitting, "the payment account serves fewer people a minute");
         queue.admit_per_minute = u32::try_from(fitting).unwrap_or(u32::MAX);
     }
     Ok(())
@@ -85,16 +79,10 @@ pub(crate) fn served(context: &Context, house: u128) -> Option<u32> {
     sum_of_limits(context, house, |it| it.orders_per_minute())
 }
 
-fn sum_of_limits(
-    context: &Context,
-    house: u128,
-    limit: fn(&dyn PaymentGateway) -> Option<u32>,
-) -> Option<u32> {
+fn sum_of_limits(context: &Context, house: u128, limit: fn(&dyn PaymentGateway) -> Option<u32>) -> Option<u32> {
     let (first, second) = context.accounts.of_house(house).ok()?;
     let mut accounts = std::iter::once(first).chain(second);
-    accounts.try_fold(0, |sum: u32, it| {
-        Some(sum.saturating_add(limit(&*it.gateway)?))
-    })
+    accounts.try_fold(0, |sum: u32, it| Some(sum.saturating_add(limit(&*it.gateway)?)))
 }
 
 fn rate_of(rules: &EventRules) -> u64 {

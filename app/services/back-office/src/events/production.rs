@@ -61,20 +61,14 @@ pub(super) async fn inherit(
 /// Seats that are blocked at both dates get the same names. Release times keep their distance from the start.
 fn inherit_blocks(original: &EventRecord, record: &mut EventRecord) {
     let base_names = |it: &EventRecord| it.section_names[..it.plan.base_section_count()].to_vec();
-    if original.details.chart != record.details.chart || base_names(original) != base_names(record)
-    {
+    if original.details.chart != record.details.chart || base_names(original) != base_names(record) {
         return;
     }
-    let start = record
-        .details
-        .starts_at
-        .unwrap_or(record.plan.rules.opens_at);
+    let start = record.details.starts_at.unwrap_or(record.plan.rules.opens_at);
     let shift = Shift::new(&original.details, original.plan.rules.opens_at, start);
     record.details.blocks = shift.details(&original.details).blocks;
     let sections = &record.plan.sections;
-    record
-        .details
-        .retain_named_seats(|seat| is_blocked(sections, seat));
+    record.details.retain_named_seats(|seat| is_blocked(sections, seat));
 }
 
 /// Refuses a date that the production has already. The catalogue also decides between concurrent requests.
@@ -84,9 +78,7 @@ pub(crate) fn check_date(
     venue: &str,
     details: &EventDetails,
 ) -> Result<(), Problem> {
-    if read_catalogue(&*context.live().backend, |it| {
-        it.has_same_date(event, venue, details)
-    }) {
+    if read_catalogue(&*context.live().backend, |it| it.has_same_date(event, venue, details)) {
         Err(rejections::catalogue(CatalogueRejection::DateExists))
     } else {
         Ok(())

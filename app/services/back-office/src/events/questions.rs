@@ -29,10 +29,7 @@ fn read_question(question: &Question) -> Result<catalogue::Question, (&'static s
     let text = question.text.trim();
     let may_be_empty = *kind == QuestionKind::Name;
     if !(is_line(text, TEXT_CHARS_MAX) || text.is_empty() && may_be_empty) {
-        return Err((
-            "text",
-            format!("1 to {TEXT_CHARS_MAX} characters in one line"),
-        ));
+        return Err(("text", format!("1 to {TEXT_CHARS_MAX} characters in one line")));
     }
     let options = || question.options.iter().map(|text| text.trim());
     let count = match kind {
@@ -45,9 +42,7 @@ fn read_question(question: &Question) -> Result<catalogue::Question, (&'static s
     if !are_valid {
         let detail = match kind {
             QuestionKind::Choice => {
-                format!(
-                    "1 to {OPTIONS_MAX} different answers of at most {OPTION_CHARS_MAX} characters"
-                )
+                format!("1 to {OPTIONS_MAX} different answers of at most {OPTION_CHARS_MAX} characters")
             }
             _ => "only a choice has answers to choose from".to_owned(),
         };
@@ -61,9 +56,7 @@ fn read_question(question: &Question) -> Result<catalogue::Question, (&'static s
         return Err(("ticket_types", detail));
     }
     let id = match &question.id {
-        Some(id) => {
-            parse_id(id).ok_or(("id", "8 hexadecimal digits, as in the event".to_owned()))?
-        }
+        Some(id) => parse_id(id).ok_or(("id", "8 hexadecimal digits, as in the event".to_owned()))?,
         None => new_id(&question.kind, text),
     };
     Ok(catalogue::Question {
@@ -106,8 +99,7 @@ pub(super) fn read(questions: &[Question]) -> Result<Vec<catalogue::Question>, P
     }
     let mut valid: Vec<catalogue::Question> = Vec::with_capacity(questions.len());
     for (at, question) in questions.iter().enumerate() {
-        let problem =
-            |(field, detail)| Problem::field(format!("about.questions[{at}].{field}"), detail);
+        let problem = |(field, detail)| Problem::field(format!("about.questions[{at}].{field}"), detail);
         let question = read_question(question).map_err(problem)?;
         if valid.iter().any(|known| known.id == question.id) {
             return Err(problem(("text", "this question is there twice".to_owned())));

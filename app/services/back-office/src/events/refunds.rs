@@ -22,11 +22,7 @@ const FAILED_MAX: usize = 200;
 const DEBTS_PER_READ_MAX: usize = 500;
 
 /// Counts the event's orders by the state of their refund.
-pub async fn refunds(
-    context: &Context,
-    caller: Caller,
-    event_id: &str,
-) -> Result<RefundsAnswer, Problem> {
+pub async fn refunds(context: &Context, caller: Caller, event_id: &str) -> Result<RefundsAnswer, Problem> {
     let event = base::events::parse_event_id(event_id)?;
     let record = context.event_to_change(event).await?;
     context.require(&caller, Task::Figures, &record)?;
@@ -42,9 +38,7 @@ pub async fn refunds(
                     answer.waiting += 1;
                 }
             }
-            let owed = ledger
-                .totals(event)
-                .map_or(Money::ZERO, |it| it.money().owed);
+            let owed = ledger.totals(event).map_or(Money::ZERO, |it| it.money().owed);
             answer.owed_amount = answer.owed_amount.saturating_add(owed.0);
             paid_amount = paid_amount.saturating_add(ledger.refundable(event));
             ledger.orders_with_debts(event).collect()

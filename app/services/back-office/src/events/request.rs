@@ -10,9 +10,8 @@ use charts::Hall;
 use cluster::route::SHARDS_MAX;
 use ledger::events::{AfterSale, DrawRules, EventRules, Grid, Layout, QueueRules, Sale};
 use ledger::limits::{
-    HOLD_MS_MAX, PUBLIC_VALUE_BYTES_MAX, RELEASE_WINDOW_MS_MAX, SEATS_PER_EVENT_MAX,
-    SEATS_PER_ORDER_MAX, SEATS_PER_SECTION_MAX, SECTIONS_PER_EVENT_MAX, STANDING_CAPACITY_MAX,
-    TICKET_TYPES_MAX,
+    HOLD_MS_MAX, PUBLIC_VALUE_BYTES_MAX, RELEASE_WINDOW_MS_MAX, SEATS_PER_EVENT_MAX, SEATS_PER_ORDER_MAX,
+    SEATS_PER_SECTION_MAX, SECTIONS_PER_EVENT_MAX, STANDING_CAPACITY_MAX, TICKET_TYPES_MAX,
 };
 use ledger::{Money, SeatNo, ShardId};
 
@@ -64,8 +63,8 @@ pub(crate) fn validate_event(
         return Err(missing.coded(Code::BODY_INVALID));
     }
     check_names(&request.name, &request.venue)?;
-    let opens_at = text::parse_time(&request.opens_at)
-        .ok_or_else(|| Problem::field("opens_at", "an RFC 3339 time since 1970"))?;
+    let opens_at =
+        text::parse_time(&request.opens_at).ok_or_else(|| Problem::field("opens_at", "an RFC 3339 time since 1970"))?;
     let letters = request.currency.as_bytes();
     let currency: [u8; 3] = letters
         .try_into()
@@ -73,21 +72,13 @@ pub(crate) fn validate_event(
         .filter(|code: &[u8; 3]| code.iter().all(u8::is_ascii_uppercase))
         .ok_or_else(|| Problem::field("currency", "three capital letters (ISO 4217)"))?;
     let hold_ms = u64::from(request.hold_seconds) * 1_000;
-    require_range(
-        "hold_seconds",
-        request.hold_seconds,
-        1..=HOLD_MS_MAX / 1_000,
-    )?;
+    require_range("hold_seconds", request.hold_seconds, 1..=HOLD_MS_MAX / 1_000)?;
     require_range(
         "max_per_order",
         request.max_per_order,
         1..=u64::from(SEATS_PER_ORDER_MAX),
     )?;
-    require_range(
-        "max_per_buyer",
-        request.max_per_buyer,
-        1..=u64::from(u16::MAX),
-    )?;
+    require_range("max_per_buyer", request.max_per_buyer, 1..=u64::from(u16::MAX))?;
     if let Some(spread) = request.spread {
         require_range("spread", spread, 1..=SHARDS_MAX.into())?;
     }
@@ -174,10 +165,7 @@ fn check_ticket_types(request: &CreateRequest) -> Result<(), Problem> {
     }
 }
 
-fn rectangular_sections(
-    request: &CreateRequest,
-    types: usize,
-) -> Result<Vec<(String, ValidSection)>, Problem> {
+fn rectangular_sections(request: &CreateRequest, types: usize) -> Result<Vec<(String, ValidSection)>, Problem> {
     let max = SECTIONS_PER_EVENT_MAX as u64;
     let requested = request.sections.as_deref().unwrap_or_default();
     let min = u64::from(request.areas.is_empty());
@@ -186,17 +174,11 @@ fn rectangular_sections(
     let mut sections = Vec::with_capacity(requested.len());
     for (number, section) in requested.iter().enumerate() {
         if !names.insert(section.name.as_str()) {
-            return Err(Problem::field(
-                format!("sections[{number}].name"),
-                "this name is taken",
-            ));
+            return Err(Problem::field(format!("sections[{number}].name"), "this name is taken"));
         }
         if section.type_prices.len() + 1 != types {
             let detail = format!("{} prices, one for each further ticket type", types - 1);
-            return Err(Problem::field(
-                format!("sections[{number}].type_prices"),
-                detail,
-            ));
+            return Err(Problem::field(format!("sections[{number}].type_prices"), detail));
         }
         sections.push((section.name.clone(), validate_section(section, number)?));
     }
@@ -205,11 +187,7 @@ fn rectangular_sections(
 
 fn validate_queue(request: &QueueRequest, draw: DrawRules) -> Result<QueueRules, Problem> {
     let rate = u64::from(request.admit_per_minute);
-    require_range(
-        "queue.admit_per_minute",
-        rate,
-        0..=u64::from(ADMIT_PER_MINUTE_MAX),
-    )?;
+    require_range("queue.admit_per_minute", rate, 0..=u64::from(ADMIT_PER_MINUTE_MAX))?;
     if request.draw != "random" {
         return Err(Problem::field("queue.draw", "must be random"));
     }
@@ -228,29 +206,17 @@ fn validate_section(request: &SectionRequest, number: usize) -> Result<ValidSect
     require_printable(&field("name"), &request.name, SECTION_NAME_CHARS_MAX)?;
     let plain = |letter: char| letter.is_alphanumeric() || " _.-".contains(letter);
     if !request.name.chars().all(plain) || request.name.trim() != request.name {
-        return Err(Problem::field(
-            field("name"),
-            "letters, digits, spaces, _, . and -",
-        ));
+        return Err(Problem::field(field("name"), "letters, digits, spaces, _, . and -"));
     }
     for price in request.type_prices.iter().chain([&request.price]) {
         require_range(&field("price"), *price, 0..=PRICE_MAX)?;
     }
     let layout = match (request.rows, request.seats_per_row, request.capacity) {
-        (Some(rows), Some(seats_per_row), None) => {
-            seated_layout(request, number, rows, seats_per_row)?
-        }
+        (Some(rows), Some(seats_per_row), None) => seated_layout(request, number, rows, seats_per_row)?,
         (None, None, Some(capacity)) => {
-            require_range(
-                &field("capacity"),
-                capacity,
-                1..=u64::from(STANDING_CAPACITY_MAX),
-            )?;
+            require_range(&field("capacity"), capacity, 1..=u64::from(STANDING_CAPACITY_MAX))?;
             if !request.blocked.is_empty() {
-                return Err(Problem::field(
-                    field("blocked"),
-                    "this section has no numbered seats",
-                ));
+                return Err(Problem::field(field("blocked"), "this section has no numbered seats"));
             }
             if !request.accessible.is_empty() {
                 return Err(Problem::field(
@@ -261,22 +227,13 @@ fn validate_section(request: &SectionRequest, number: usize) -> Result<ValidSect
             Layout::Standing { capacity }
         }
         (Some(_), None, None) => {
-            return Err(Problem::field(
-                field("seats_per_row"),
-                "missing beside rows",
-            ));
+            return Err(Problem::field(field("seats_per_row"), "missing beside rows"));
         }
         (None, Some(_), None) => {
-            return Err(Problem::field(
-                field("rows"),
-                "missing beside seats_per_row",
-            ));
+            return Err(Problem::field(field("rows"), "missing beside seats_per_row"));
         }
         (None, None, None) => {
-            return Err(Problem::field(
-                field("capacity"),
-                "rows and seats_per_row, or capacity",
-            ));
+            return Err(Problem::field(field("capacity"), "rows and seats_per_row, or capacity"));
         }
         (_, _, Some(_)) => {
             return Err(Problem::field(
@@ -293,12 +250,7 @@ fn validate_section(request: &SectionRequest, number: usize) -> Result<ValidSect
     })
 }
 
-fn seated_layout(
-    request: &SectionRequest,
-    number: usize,
-    rows: u16,
-    seats_per_row: u16,
-) -> Result<Layout, Problem> {
+fn seated_layout(request: &SectionRequest, number: usize, rows: u16, seats_per_row: u16) -> Result<Layout, Problem> {
     let field = |name: &str| format!("sections[{number}].{name}");
     require_range(&field("rows"), rows, 1..=u64::from(SEATS_PER_SECTION_MAX))?;
     require_range(
@@ -317,12 +269,7 @@ fn seated_layout(
             let seat = seat_ids::parse_seat_id(id)
                 .filter(|(section, ..)| *section == request.name)
                 .and_then(|(_, row, seat)| seat_ids::seat_no(rows, seats_per_row, row, seat))
-                .ok_or_else(|| {
-                    Problem::field(
-                        format!("{}[{at}]", field(name)),
-                        "not a seat of this section",
-                    )
-                })?;
+                .ok_or_else(|| Problem::field(format!("{}[{at}]", field(name)), "not a seat of this section"))?;
             seats.push(seat);
         }
         seats.sort_unstable();
@@ -345,11 +292,7 @@ fn seated_layout(
     }))
 }
 
-fn require_range(
-    field: &str,
-    value: impl Into<u64>,
-    range: RangeInclusive<u64>,
-) -> Result<(), Problem> {
+fn require_range(field: &str, value: impl Into<u64>, range: RangeInclusive<u64>) -> Result<(), Problem> {
     if range.contains(&value.into()) {
         return Ok(());
     }
@@ -364,8 +307,7 @@ pub(super) fn check_names(name: &str, venue: &str) -> Result<(), Problem> {
 
 pub(crate) fn require_printable(field: &str, text: &str, max: usize) -> Result<(), Problem> {
     let count = text.chars().count();
-    if (1..=max).contains(&count) && !text.chars().any(char::is_control) && charts::is_visible(text)
-    {
+    if (1..=max).contains(&count) && !text.chars().any(char::is_control) && charts::is_visible(text) {
         return Ok(());
     }
     Err(Problem::invalid(field, FieldCause::TextInvalid { max }))

@@ -17,10 +17,7 @@ pub(crate) fn check(details: &EventDetails) -> Result<(), Problem> {
     let has_fee = rules.resale.is_some_and(|terms| terms.kept_share > 0);
     let (field, detail) = match rules.law {
         Some(Law::Quebec) if has_fee => ("after_sale.resale.kept", "0: no fee is allowed"),
-        Some(Law::UnitedStates) if rules.is_personal => (
-            "after_sale.pass_on",
-            "true: tickets have to be transferable",
-        ),
+        Some(Law::UnitedStates) if rules.is_personal => ("after_sale.pass_on", "true: tickets have to be transferable"),
         Some(Law::UnitedStates) if rules.ends_at > Timestamp(0) => (
             "after_sale.ends_at",
             "null: tickets have to be transferable at any time",

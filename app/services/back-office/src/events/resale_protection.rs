@@ -58,9 +58,8 @@ pub(super) fn check(details: &EventDetails) -> Result<(), Problem> {
         let detail = "false: tickets have to be transferable by the chosen `law`";
         return Err(Problem::field(FIELD, detail));
     }
-    let names_everybody = |it: &Question| {
-        is_name(it) && !it.is_optional && it.areas.is_empty() && it.ticket_types.is_empty()
-    };
+    let names_everybody =
+        |it: &Question| is_name(it) && !it.is_optional && it.areas.is_empty() && it.ticket_types.is_empty();
     let (field, expected) = if !rules.is_personal {
         ("after_sale.pass_on", "false")
     } else if rules.resale.is_none() {
@@ -90,11 +89,7 @@ pub(super) fn check_date(details: &EventDetails) -> Result<(), Problem> {
 
 /// # Errors
 /// The protection is to begin after a sale. That buyer has not agreed to its terms, and already has the codes.
-pub(super) fn check_unsold(
-    context: &Context,
-    record: &EventRecord,
-    details: &EventDetails,
-) -> Result<(), Problem> {
+pub(super) fn check_unsold(context: &Context, record: &EventRecord, details: &EventDetails) -> Result<(), Problem> {
     let begins = details.has_resale_protection && !record.details.has_resale_protection;
     if begins && has_sold(context, record)? {
         let detail = "false: tickets are sold already, on other terms";

@@ -69,11 +69,7 @@ pub(super) fn follow_start(
     if let Some(about) = about.as_mut().filter(|_| !details.days.is_empty()) {
         yield_to_days(about, before, request.days.is_some());
     }
-    Ok(Rescheduled {
-        about,
-        areas,
-        details,
-    })
+    Ok(Rescheduled { about, areas, details })
 }
 
 /// Whether a new start is another time of the first day.
@@ -113,12 +109,7 @@ fn shift_of(about: &About, before: &EventDetails) -> Option<Shift> {
 }
 
 /// `doors`, `after_sale` and areas are replaced as a whole, so a request repeats the times in them that it does not change.
-fn follow_repeated(
-    about: Option<&mut About>,
-    areas: &mut [Area],
-    before: &EventDetails,
-    after: &EventDetails,
-) {
+fn follow_repeated(about: Option<&mut About>, areas: &mut [Area], before: &EventDetails, after: &EventDetails) {
     let follow = |given: &mut Option<String>, [known, moved]: [Option<Timestamp>; 2]| {
         if known.is_some() && time(given) == known {
             *given = moved.map(text::time);

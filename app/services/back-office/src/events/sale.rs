@@ -7,9 +7,7 @@ use base::auth::{AuditContext, Task};
 use base::identity::Caller;
 use base::text_fields::lines;
 use base::{Context, rejections};
-use catalogue::{
-    AuditEntry, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, EventRecord, text,
-};
+use catalogue::{AuditEntry, CatalogueAcceptance, CatalogueCommand, CatalogueRejection, EventRecord, text};
 use ledger::events::{EventRules, Sale};
 use ledger::{EventId, Timestamp};
 use sale::events::sale_state::state;
@@ -51,13 +49,7 @@ pub(crate) async fn change_sale(
     let audit_entry = audit_entry(action, format!("{}{change}", text::id(event.0)));
     if request.action.as_deref() == Some("cancel") {
         authorize(&*context.event_to_change(event).await?)?;
-        Box::pin(save_reason(
-            context,
-            event,
-            read_reason(request)?,
-            &audit_entry,
-        ))
-        .await?;
+        Box::pin(save_reason(context, event, read_reason(request)?, &audit_entry)).await?;
     }
     for _ in 0..ATTEMPTS_MAX {
         let record = context.event_to_change(event).await?;
@@ -81,13 +73,7 @@ pub(crate) async fn change_sale(
             check_verification_at_turn(context, &rules, "verify_at_turn")?;
         }
         if request.admit_per_minute.is_some() {
-            super::payment_rate::fit(
-                context,
-                event,
-                record.organizer,
-                &mut rules,
-                "admit_per_minute",
-            )?;
+            super::payment_rate::fit(context, event, record.organizer, &mut rules, "admit_per_minute")?;
         }
         let expected = record.plan.version;
         let command = CatalogueCommand::ChangeRules {
@@ -112,11 +98,7 @@ pub(crate) async fn change_sale(
             Err(why) => return Err(rejections::catalogue(why)),
         }
     }
-    Err(Problem::new(
-        Code::VERSION_CONFLICT,
-        "the event is being changed by others",
-    )
-    .retry_after_s(1))
+    Err(Problem::new(Code::VERSION_CONFLICT, "the event is being changed by others").retry_after_s(1))
 }
 
 /// Stores the reason before the cancellation, whose emails read it. An empty one removes that of an attempt that has failed.
@@ -143,8 +125,7 @@ async fn save_reason(
 
 fn read_reason(request: &SaleRequest) -> Result<String, Problem> {
     let (given, max) = (request.reason.as_deref(), REASON_CHARS_MAX);
-    lines(given.unwrap_or_default(), max)
-        .ok_or_else(|| Problem::invalid("reason", FieldCause::TextInvalid { max }))
+    lines(given.unwrap_or_default(), max).ok_or_else(|| Problem::invalid("reason", FieldCause::TextInvalid { max }))
 }
 
 /// Refuses verification at the turn, which `field` chooses, where it cannot work.
@@ -164,21 +145,14 @@ pub(crate) fn check_verification_at_turn(
 }
 
 pub(crate) fn check_sale_request(request: &SaleRequest) -> Result<(), Problem> {
-    if request.action.is_none()
-        && request.admit_per_minute.is_none()
-        && request.verify_at_turn.is_none()
-    {
+    if request.action.is_none() && request.admit_per_minute.is_none() && request.verify_at_turn.is_none() {
         return Err(Problem::field(
             "action",
             "action, admit_per_minute or verify_at_turn is needed",
         ));
     }
     let known = ["open", "pause", "resume", "close", "cancel", RETRY_REFUNDS];
-    if request
-        .action
-        .as_deref()
-        .is_some_and(|action| !known.contains(&action))
-    {
+    if request.action.as_deref().is_some_and(|action| !known.contains(&action)) {
         return Err(Problem::field(
             "action",
             "open, pause, resume, close, cancel or retry_refunds",
@@ -193,10 +167,7 @@ pub(crate) fn check_sale_request(request: &SaleRequest) -> Result<(), Problem> {
         let detail = "retry_refunds cannot be combined with other fields";
         return Err(Problem::field("action", detail));
     }
-    if request
-        .admit_per_minute
-        .is_some_and(|rate| rate > ADMIT_PER_MINUTE_MAX)
-    {
+    if request.admit_per_minute.is_some_and(|rate| rate > ADMIT_PER_MINUTE_MAX) {
         return Err(Problem::field(
             "admit_per_minute",
             format!("0 to {ADMIT_PER_MINUTE_MAX}"),
@@ -218,9 +189,7 @@ fn changed_rules(
     let none = |field| Problem::new(Code::QUEUE_NONE, "this event has no waiting room").at(field);
     if let Some(rate) = request.admit_per_minute {
         let queue = rules.queue.as_mut();
-        queue
-            .ok_or_else(|| none("admit_per_minute"))?
-            .admit_per_minute = rate;
+        queue.ok_or_else(|| none("admit_per_minute"))?.admit_per_minute = rate;
     }
     if let Some(is_at_turn) = request.verify_at_turn {
         let queue = rules.queue.as_mut();
@@ -233,14 +202,8 @@ fn changed_rules(
 ///
 /// `by_repair`: the repair of a shard has paused the event, whose sale may have been scheduled or closed.
 #[doc(hidden)]
-pub fn next_state(
-    rules: &EventRules,
-    action: &str,
-    by_repair: bool,
-    now: Timestamp,
-) -> Result<Sale, Problem> {
-    let illegal =
-        |detail: &'static str| Err(Problem::new(Code::TRANSITION_ILLEGAL, detail).at("action"));
+pub fn next_state(rules: &EventRules, action: &str, by_repair: bool, now: Timestamp) -> Result<Sale, Problem> {
+    let illegal = |detail: &'static str| Err(Problem::new(Code::TRANSITION_ILLEGAL, detail).at("action"));
     let opened = match rules.sale {
         Sale::Scheduled => now >= rules.opens_at || now < rules.phases_until(),
         Sale::Open => true,

@@ -15,11 +15,7 @@ use unicode_normalization::UnicodeNormalization;
 const NAME_BYTES_MAX: usize = SLUG_BYTES_MAX - 20;
 
 /// Sets the slug of a new event: the `requested` one, or else the default.
-pub(super) fn assign(
-    context: &Context,
-    requested: Option<&str>,
-    record: &mut EventRecord,
-) -> Result<(), Problem> {
+pub(super) fn assign(context: &Context, requested: Option<&str>, record: &mut EventRecord) -> Result<(), Problem> {
     let (event, house, details) = (record.plan.event, record.organizer, &mut record.details);
     if !details.is_listed() && details.production.is_none() {
         // Listed dates of the production show its id, which would otherwise be the event's.
@@ -40,11 +36,8 @@ pub(super) fn change(
     requested: &str,
     details: &mut EventDetails,
 ) -> Result<(), Problem> {
-    let is_available = |slug: &str| {
-        read_catalogue(&*context.live().backend, |it| {
-            it.is_slug_available(slug, event, house)
-        })
-    };
+    let is_available =
+        |slug: &str| read_catalogue(&*context.live().backend, |it| it.is_slug_available(slug, event, house));
     let slug = match requested {
         "" if !details.is_listed() => {
             details.slugs.clear();
@@ -90,11 +83,7 @@ fn defaults(event: EventId, name: &str, details: &EventDetails) -> Vec<String> {
         let start = LocalTime::new(at, &details.time_zone);
         let (day, minutes) = (start.civil_date(), start.clock_ms() / 60_000 % (24 * 60));
         slugs.push(format!("{name}-{day}"));
-        slugs.push(format!(
-            "{name}-{day}-{:02}{:02}",
-            minutes / 60,
-            minutes % 60
-        ));
+        slugs.push(format!("{name}-{day}-{:02}{:02}", minutes / 60, minutes % 60));
     }
     slugs.push(format!("{name}-{}", &text::id(event.0)[28..]));
     slugs

@@ -72,9 +72,7 @@ impl<'a> Conditions<'a> {
                     .map(|it| (it, false)),
             );
             for name in wanted {
-                let is_named = |at: usize| match hall
-                    .and_then(|it| Some((it, it.sections.get(at)?)))
-                {
+                let is_named = |at: usize| match hall.and_then(|it| Some((it, it.sections.get(at)?))) {
                     Some((hall, it)) => hall.categories[usize::from(it.category)].is_called(name),
                     None => names[at] == *name,
                 };
@@ -178,10 +176,7 @@ pub(super) fn set_prices(
         for (at, (section, price)) in (0..).map(SectionNo).zip(sections.iter_mut().zip(prices)) {
             let is_area = details.area_of(at).is_some();
             if is_area && price.is_some() {
-                return Err(Problem::field(
-                    field,
-                    "the prices of an area are set in `areas`",
-                ));
+                return Err(Problem::field(field, "the prices of an area are set in `areas`"));
             }
             let needs_price = !is_area && kind.is_none_or(|it| it.is_sold_in(at));
             let known = match number.checked_sub(1) {
@@ -202,11 +197,7 @@ pub(super) fn set_prices(
     Ok(())
 }
 
-fn by_section(
-    change: &TicketTypeChange,
-    places: &Places<'_>,
-    field: &str,
-) -> Result<Vec<Option<Money>>, Problem> {
+fn by_section(change: &TicketTypeChange, places: &Places<'_>, field: &str) -> Result<Vec<Option<Money>>, Problem> {
     at_most(field, change.prices.len(), SECTIONS_PER_EVENT_MAX)?;
     let mut prices = vec![None; places.record().plan.sections.len()];
     for (name, price) in &change.prices {

@@ -27,10 +27,7 @@ impl TimeKey {
 }
 
 /// Calls `visit` with each time that is set, and with the name of its owner.
-pub(crate) fn visit_times(
-    details: &mut EventDetails,
-    mut visit: impl FnMut(TimeKey, &str, &mut Timestamp),
-) {
+pub(crate) fn visit_times(details: &mut EventDetails, mut visit: impl FnMut(TimeKey, &str, &mut Timestamp)) {
     let mut visit = |key: TimeKey, name: &str, at: Option<&mut Timestamp>| {
         if let Some(at) = at {
             visit(key, name, at);
@@ -60,11 +57,7 @@ pub(crate) fn visit_times(
     }
     for (owner, area) in details.areas.iter_mut().enumerate() {
         let name = &area.name;
-        visit(
-            key(TimeKind::AreaOpens, owner),
-            name,
-            area.opens_at.as_mut(),
-        );
+        visit(key(TimeKind::AreaOpens, owner), name, area.opens_at.as_mut());
         for (tier, terms) in area.tiers.iter_mut().enumerate() {
             let (kind, name) = (TimeKind::TierEnds, format!("{name} – {}", terms.name));
             visit(TimeKey { kind, owner, tier }, &name, terms.until.as_mut());
@@ -83,8 +76,5 @@ pub(crate) fn visit_times(
 
 /// Whether a time is a part of the sale period of an area.
 pub(super) fn is_of_area(kind: TimeKind) -> bool {
-    matches!(
-        kind,
-        TimeKind::AreaOpens | TimeKind::TierEnds | TimeKind::AreaEnds
-    )
+    matches!(kind, TimeKind::AreaOpens | TimeKind::TierEnds | TimeKind::AreaEnds)
 }

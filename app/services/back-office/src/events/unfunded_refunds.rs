@@ -36,19 +36,12 @@ pub(super) fn refunds_to_repeat(ledger: &Ledger, order: &Order) -> Vec<RefundSco
     let mut is_rest_unfunded = None;
     for debt in ledger.debts_of(order).iter().filter(|it| it.way.is_none()) {
         let attempt = ledger.attempt(order.id, debt.key.attempt);
-        if let Some(refund) = attempt
-            .and_then(|it| it.rare.refund())
-            .filter(|it| it.failures > 0)
-        {
+        if let Some(refund) = attempt.and_then(|it| it.rare.refund()).filter(|it| it.failures > 0) {
             let is_unfunded = lacks_funds(refund.reason.as_str());
             if refund.seats.is_empty() {
                 *is_rest_unfunded.get_or_insert(true) &= is_unfunded;
             }
-            let places = if is_unfunded {
-                &mut unfunded
-            } else {
-                &mut other
-            };
+            let places = if is_unfunded { &mut unfunded } else { &mut other };
             *places = Some(places.unwrap_or_default().with(refund.seats));
         }
     }
@@ -59,19 +52,13 @@ pub(super) fn refunds_to_repeat(ledger: &Ledger, order: &Order) -> Vec<RefundSco
     if unfunded.is_some() && other.is_none() && !order.is_paid() {
         return vec![of_tickets(Vec::new())];
     }
-    let places = unfunded
-        .unwrap_or_default()
-        .without(other.unwrap_or_default());
+    let places = unfunded.unwrap_or_default().without(other.unwrap_or_default());
     let places = places.among(order.void_places());
     let tickets = (0..order.legs.len()).flat_map(|leg| order.leg_tickets(leg));
-    let named = (0..=u8::MAX)
-        .zip(tickets)
-        .filter(|(place, _)| places.contains(*place));
+    let named = (0..=u8::MAX).zip(tickets).filter(|(place, _)| places.contains(*place));
     let named: Vec<TicketId> = named.map(|(_, ticket)| ticket).collect();
     let named = (!named.is_empty()).then(|| of_tickets(named));
-    let rest = (is_rest_unfunded == Some(true)).then_some(RefundScope::Amount {
-        amount: Money::ZERO,
-    });
+    let rest = (is_rest_unfunded == Some(true)).then_some(RefundScope::Amount { amount: Money::ZERO });
     named.into_iter().chain(rest).collect()
 }
 
@@ -91,10 +78,7 @@ fn debtors(context: &Context, shard: ShardId, event: EventId) -> Result<Vec<Orde
 fn has_any(context: &Context, event: EventId) -> Result<bool, Problem> {
     for shard in context.router()?.shards() {
         for part in debtors(context, shard, event)?.chunks(ORDERS_PER_READ_MAX) {
-            if !context
-                .read(shard, |ledger, _| repeatable(ledger, part))?
-                .is_empty()
-            {
+            if !context.read(shard, |ledger, _| repeatable(ledger, part))?.is_empty() {
                 return Ok(true);
             }
         }
@@ -103,11 +87,7 @@ fn has_any(context: &Context, event: EventId) -> Result<bool, Problem> {
 }
 
 /// Writes the audit log entry and starts the task, if there is a refund to repeat. An earlier task for the event ends.
-pub(super) async fn repeat(
-    context: &Context,
-    event: EventId,
-    entry: AuditEntry,
-) -> Result<(), Problem> {
+pub(super) async fn repeat(context: &Context, event: EventId, entry: AuditEntry) -> Result<(), Problem> {
     if !has_any(context, event)? {
         return Ok(());
     }
@@ -138,12 +118,7 @@ pub(super) async fn repeat(
 
 /// # Errors
 /// The last one of a proposal. The later batches were tried all the same.
-async fn repeat_in_shard(
-    context: &Context,
-    shard: ShardId,
-    event: EventId,
-    clerk: BuyerId,
-) -> Result<(), Problem> {
+async fn repeat_in_shard(context: &Context, shard: ShardId, event: EventId, clerk: BuyerId) -> Result<(), Problem> {
     let mut result = Ok(());
     for batch in debtors(context, shard, event)?.chunks(BATCH_MAX) {
         while context.read(shard, |it, _| it.payment_calls_under_way(it.now()))? >= CALLS_MAX {
@@ -158,12 +133,8 @@ async fn repeat_in_shard(
                 scope,
                 pay_out: false,
             });
-            let command = outflows::check(context, order, refund)
-                .await?
-                .into_command();
-            let proposed = context
-                .backend
-                .propose(shard, command, context.config.limits.deadline);
+            let command = outflows::check(context, order, refund).await?.into_command();
+            let proposed = context.backend.propose(shard, command, context.config.limits.deadline);
             proposed.await?.outcome.map_err(base::rejections::problem)?;
             Ok::<(), Problem>(())
         });

@@ -19,14 +19,9 @@ use super::files::plan_name;
 
 pub use charts::Chart;
 
-pub(crate) fn chart_answer(
-    hall: &Hall,
-    notes: Vec<Cause>,
-    chart_id: Option<String>,
-) -> ChartAnswer {
-    let places = |sections: &mut dyn Iterator<Item = &Section>| {
-        sections.map(|section| u64::from(section.capacity())).sum()
-    };
+pub(crate) fn chart_answer(hall: &Hall, notes: Vec<Cause>, chart_id: Option<String>) -> ChartAnswer {
+    let places =
+        |sections: &mut dyn Iterator<Item = &Section>| sections.map(|section| u64::from(section.capacity())).sum();
     let category = |(number, category): (usize, &charts::Category)| {
         let has_it = |section: &&Section| usize::from(section.category) == number;
         ChartCategory {
@@ -40,11 +35,7 @@ pub(crate) fn chart_answer(
         name: hall.name.clone(),
         places: places(&mut hall.sections.iter()),
         categories: hall.categories.iter().enumerate().map(category).collect(),
-        sections: hall
-            .sections
-            .iter()
-            .map(|section| section.name.clone())
-            .collect(),
+        sections: hall.sections.iter().map(|section| section.name.clone()).collect(),
         notes: notes.iter().map(Cause::to_string).collect(),
         note_causes: notes,
         plan: None,
@@ -57,10 +48,7 @@ pub fn written(chart: &Chart) -> Value {
 
 /// A refusal that lists every fault with block, row and seat.
 pub fn refusal(faults: &Faults) -> Problem {
-    let first = faults
-        .listed
-        .first()
-        .map_or(String::new(), ToString::to_string);
+    let first = faults.listed.first().map_or(String::new(), ToString::to_string);
     let count = faults.listed.len() + faults.more;
     let detail = match count {
         1 => first,
@@ -93,14 +81,11 @@ fn visible_charts(context: &Context, caller: &Caller, only_own: bool) -> Vec<Cha
     let task = if only_own { Task::Sale } else { Task::Figures };
     let is_listed = |id: &DocumentId| {
         let owners = owners_of(context, *id);
-        let is_member = owners
-            .iter()
-            .any(|owner| rights.may_in(task, HouseId(*owner)));
+        let is_member = owners.iter().any(|owner| rights.may_in(task, HouseId(*owner)));
         // Releases before 0.3 did not store owners.
         let is_common = owners.is_empty() && !only_own;
         let is_archived = read_catalogue(&*context.backend, |catalogue| {
-            let is_own =
-                |house| caller.event.is_none() && rights.may_in(Task::Figures, HouseId(house));
+            let is_own = |house| caller.event.is_none() && rights.may_in(Task::Figures, HouseId(house));
             catalogue
                 .archive()
                 .users_of(*id)
@@ -138,12 +123,7 @@ fn owners_of(context: &Context, document: DocumentId) -> Vec<u128> {
 }
 
 /// Deletes a hall plan or a picture.
-pub async fn delete(
-    context: &Context,
-    caller: Caller,
-    audit: AuditContext,
-    id: &str,
-) -> Result<(), Problem> {
+pub async fn delete(context: &Context, caller: Caller, audit: AuditContext, id: &str) -> Result<(), Problem> {
     caller.require_all_events()?;
     let document = base::halls::find::parse_document(id)?;
     let deadline = context.config.limits.deadline;
@@ -152,9 +132,7 @@ pub async fn delete(
     let rights = context.rights(&caller);
     let owners = owners_of(context, document);
     let own = owners.iter().copied().map(HouseId);
-    let own: Vec<HouseId> = own
-        .filter(|house| rights.may_in(Task::Sale, *house))
-        .collect();
+    let own: Vec<HouseId> = own.filter(|house| rights.may_in(Task::Sale, *house)).collect();
     if own.is_empty() && !(owners.is_empty() && rights.may_somewhere(Task::Sale)) {
         let detail = "another organizer has uploaded this document; an operator can delete it";
         return Err(Problem::new(Code::FORBIDDEN, detail));
@@ -167,9 +145,7 @@ pub async fn delete(
     };
     let entry = audit.entry(context, "document.delete", text::id(document.0));
     for command in commands {
-        let committed = context
-            .backend
-            .propose_catalogue(entry.clone(), command, deadline);
+        let committed = context.backend.propose_catalogue(entry.clone(), command, deadline);
         committed.await?.outcome.map_err(rejections::catalogue)?;
     }
     Ok(())

@@ -50,20 +50,10 @@ struct Cache {
 ///
 /// # Errors
 /// `NOT_FOUND` for an unknown size; `DOCUMENT_UNKNOWN`; `NOT_READY` if no reachable node has the file; `OVERLOADED`.
-pub async fn read(
-    context: &Context,
-    copies: &Arc<PictureCopies>,
-    id: &str,
-    size: &str,
-) -> Result<File, Problem> {
+pub async fn read(context: &Context, copies: &Arc<PictureCopies>, id: &str, size: &str) -> Result<File, Problem> {
     // A deleted picture can still be in the cache.
     let picture = context.picture(id).ok_or_else(unknown)?;
-    let no_size = || {
-        Problem::new(
-            Code::NOT_FOUND,
-            "the sizes are small, medium, large and logo",
-        )
-    };
+    let no_size = || Problem::new(Code::NOT_FOUND, "the sizes are small, medium, large and logo");
     let size = PictureSize::parse(size).ok_or_else(no_size)?;
     let key = (parse_document(id)?, size);
     if let Some(file) = copies.get(key) {

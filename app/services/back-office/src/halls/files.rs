@@ -23,12 +23,7 @@ pub(super) async fn describe(document: Bytes) -> Result<DocumentFile, Problem> {
     let described = blocking::run(move || {
         let number = |value: usize| u32::try_from(value).unwrap_or(u32::MAX);
         let (format, name, width, height) = match image::recognise(&document) {
-            Ok(picture) => (
-                picture.format(),
-                String::new(),
-                picture.width,
-                picture.height,
-            ),
+            Ok(picture) => (picture.format(), String::new(), picture.width, picture.height),
             Err(_) => match plan_name(&document) {
                 Some(name) => (DocumentFormat::HallPlan, name, 0, 0),
                 None => (DocumentFormat::Unknown, String::new(), 0, 0),
@@ -61,10 +56,7 @@ pub async fn move_to_files(context: &Context) -> Result<usize, Problem> {
         };
         let file = describe(bytes.clone()).await?;
         let (backend, deadline) = (&context.backend, context.config.limits.deadline);
-        backend
-            .blobs()
-            .store(BlobKind::Document, bytes, Copies::Three)
-            .await?;
+        backend.blobs().store(BlobKind::Document, bytes, Copies::Three).await?;
         let command = CatalogueCommand::MoveDocument { document, file };
         match backend.propose_own_change(command, deadline).await?.outcome {
             Ok(_) => moved += 1,

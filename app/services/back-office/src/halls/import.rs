@@ -25,14 +25,12 @@ pub async fn create(
     file: Bytes,
 ) -> Result<ChartAnswer, Problem> {
     let format = query.format.as_deref().map(|name| {
-        let unknown =
-            || Problem::new(Code::QUERY_INVALID, "usher, pretix, csv or svg").at("format");
+        let unknown = || Problem::new(Code::QUERY_INVALID, "usher, pretix, csv or svg").at("format");
         Format::parse(name).ok_or_else(unknown)
     });
     let format = format.transpose()?;
     let stage = query.stage.as_deref().map(Side::parse).transpose();
-    let stage =
-        stage.map_err(|fault| Problem::new(Code::QUERY_INVALID, fault.detail).at("stage"))?;
+    let stage = stage.map_err(|fault| Problem::new(Code::QUERY_INVALID, fault.detail).at("stage"))?;
     let name = query.name.unwrap_or_else(|| "Hall".to_owned());
     let read = move || {
         let options = Options {

@@ -58,12 +58,7 @@ impl<'a> Group<'a> {
 
     fn mean(&self) -> [u8; 4] {
         let count = self.pixels.len().max(1) as u64;
-        let sum = |at: usize| {
-            self.pixels
-                .iter()
-                .map(|it| u64::from(it.0[at]))
-                .sum::<u64>()
-        };
+        let sum = |at: usize| self.pixels.iter().map(|it| u64::from(it.0[at])).sum::<u64>();
         [0, 1, 2, 3].map(|at| ((sum(at) + count / 2) / count) as u8)
     }
 }

@@ -25,11 +25,7 @@ pub async fn create(
     let permit = context.admit_upload(client).await?;
     let prepared = permit.read(move || scale::prepare(file)).await?;
     let picture = prepared.map_err(|why| Problem::new(Code::PICTURE_INVALID, why))?;
-    let audit_entry = audit.entry(
-        context,
-        "picture.create",
-        format!("{} bytes", picture.len()),
-    );
+    let audit_entry = audit.entry(context, "picture.create", format!("{} bytes", picture.len()));
     let id = upload::store(context, picture, house, audit_entry).await?;
     Ok(PictureAnswer {
         picture_id: text::id(id.0),

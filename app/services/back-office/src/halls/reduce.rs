@@ -11,10 +11,7 @@ use image::codecs::jpeg::JpegEncoder;
 use image::codecs::png::{self, CompressionType, PngEncoder};
 use image::imageops::FilterType;
 use image::metadata::Orientation;
-use image::{
-    DynamicImage, GenericImage, GenericImageView, ImageDecoder, ImageError, ImageReader,
-    ImageResult, Limits,
-};
+use image::{DynamicImage, GenericImage, GenericImageView, ImageDecoder, ImageError, ImageReader, ImageResult, Limits};
 
 use super::palette;
 
@@ -42,11 +39,7 @@ pub(super) struct Target {
 ///
 /// # Errors
 /// The picture cannot be decoded.
-pub fn reduce(
-    picture: &[u8],
-    known: &Picture,
-    size: PictureSize,
-) -> ImageResult<(&'static str, Vec<u8>)> {
+pub fn reduce(picture: &[u8], known: &Picture, size: PictureSize) -> ImageResult<(&'static str, Vec<u8>)> {
     let target = Target {
         bounds: size.bounds(),
         bytes_max: size.bytes_max(),
@@ -59,10 +52,7 @@ pub fn reduce(
 }
 
 /// A decoder whose memory is bounded by the size in `known`.
-pub(super) fn decoder<'a>(
-    picture: &'a [u8],
-    known: &Picture,
-) -> ImageResult<impl ImageDecoder + use<'a>> {
+pub(super) fn decoder<'a>(picture: &'a [u8], known: &Picture) -> ImageResult<impl ImageDecoder + use<'a>> {
     let mut reader = ImageReader::new(Cursor::new(picture)).with_guessed_format()?;
     let mut limits = Limits::default();
     limits.max_alloc = Some(METADATA_BYTES_MAX);
@@ -97,9 +87,7 @@ pub(super) fn encode(
     let mut image: DynamicImage = if is_transparent {
         colours.convert(straight(&image.into_rgba8().into())).into()
     } else {
-        DynamicImage::from(colours.convert(image))
-            .into_rgb8()
-            .into()
+        DynamicImage::from(colours.convert(image)).into_rgb8().into()
     };
     // It may have to be scaled again.
     premultiply(&mut image);
@@ -114,10 +102,7 @@ pub(super) fn encode(
     }
     if is_transparent {
         let encode = |image: &DynamicImage| palette::png(&straight(image).into_rgba8());
-        return Ok((
-            "image/png",
-            shrink_to_fit(&image, target.bytes_max, encode)?,
-        ));
+        return Ok(("image/png", shrink_to_fit(&image, target.bytes_max, encode)?));
     }
     let mut file = jpeg(&image, target.qualities[0])?;
     if file.len() > target.bytes_max {
@@ -129,10 +114,7 @@ pub(super) fn encode(
 
 fn swaps_sides(orientation: Orientation) -> bool {
     use Orientation::{Rotate90, Rotate90FlipH, Rotate270, Rotate270FlipH};
-    matches!(
-        orientation,
-        Rotate90 | Rotate270 | Rotate90FlipH | Rotate270FlipH
-    )
+    matches!(orientation, Rotate90 | Rotate270 | Rotate90FlipH | Rotate270FlipH)
 }
 
 /// Encodes the picture with fewer and fewer pixels until the file is small enough. The file of a single pixel fits every size.
@@ -189,11 +171,7 @@ fn premultiply(image: &mut DynamicImage) -> bool {
 /// The inverse of [`premultiply`].
 fn straight(image: &DynamicImage) -> DynamicImage {
     let mut image = image.clone();
-    for pixel in image
-        .as_mut_rgba8()
-        .into_iter()
-        .flat_map(|it| it.pixels_mut())
-    {
+    for pixel in image.as_mut_rgba8().into_iter().flat_map(|it| it.pixels_mut()) {
         let opacity = u32::from(pixel[3]).max(1);
         for channel in &mut pixel.0[..3] {
             *channel = ((u32::from(*channel) * 255 + opacity / 2) / opacity).min(255) as u8;

@@ -39,9 +39,7 @@ pub fn prepare(picture: Bytes) -> Result<Bytes, String> {
     let known = recognise(&picture)?;
     let too_large = || {
         let (width, height) = (known.width, known.height);
-        format!(
-            "{width} x {height} pixels are too many; save the picture with at most 4000 on each side"
-        )
+        format!("{width} x {height} pixels are too many; save the picture with at most 4000 on each side")
     };
     if !has_acceptable_size(&known) {
         return Err(too_large());
@@ -81,14 +79,12 @@ fn has_frame_beyond_canvas(webp: &[u8], canvas: &Picture) -> bool {
         let side = |bytes| usize::from(u16::from_le_bytes(bytes) & 0x3fff);
         side([w0, w1]) > canvas.width || side([h0, h1]) > canvas.height
     };
-    webp.windows(8)
-        .enumerate()
-        .any(|(at, header)| match *header {
-            [b'V', b'P', b'8', b' ', ..] => is_too_large(at),
-            [b'A', b'L', b'P', b'H', a, b, c, d] => {
-                let size = u32::from_le_bytes([a, b, c, d]) as usize;
-                is_too_large(at + 8 + size.next_multiple_of(2))
-            }
-            _ => false,
-        })
+    webp.windows(8).enumerate().any(|(at, header)| match *header {
+        [b'V', b'P', b'8', b' ', ..] => is_too_large(at),
+        [b'A', b'L', b'P', b'H', a, b, c, d] => {
+            let size = u32::from_le_bytes([a, b, c, d]) as usize;
+            is_too_large(at + 8 + size.next_multiple_of(2))
+        }
+        _ => false,
+    })
 }

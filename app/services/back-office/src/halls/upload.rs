@@ -13,21 +13,13 @@ use people::HouseId;
 use super::files::describe;
 
 /// The house for which the caller uploads. Called before the file is read.
-pub fn authorize(
-    context: &Context,
-    caller: &Caller,
-    chosen: ChosenHouse,
-) -> Result<HouseId, Problem> {
+pub fn authorize(context: &Context, caller: &Caller, chosen: ChosenHouse) -> Result<HouseId, Problem> {
     caller.require_all_events()?;
     context.rights(caller).house(chosen, Task::Sale)
 }
 
 /// As [`authorize`], for a picture. Members who are limited to certain events need it for those.
-pub fn authorize_picture(
-    context: &Context,
-    caller: &Caller,
-    chosen: ChosenHouse,
-) -> Result<HouseId, Problem> {
+pub fn authorize_picture(context: &Context, caller: &Caller, chosen: ChosenHouse) -> Result<HouseId, Problem> {
     context.rights(caller).house_of_member(chosen, Task::Sale)
 }
 
@@ -75,22 +67,14 @@ async fn store_file(
     let (backend, deadline) = (&*context.backend, context.config.limits.deadline);
     // Room may have been made through another node a moment ago.
     backend.catch_up(SYSTEM, deadline).await?;
-    let checked = read_catalogue(backend, |catalogue| {
-        catalogue.check_document(document, &file, owner)
-    });
+    let checked = read_catalogue(backend, |catalogue| catalogue.check_document(document, &file, owner));
     checked.map_err(rejections::catalogue)?;
     backend
         .blobs()
         .store(BlobKind::Document, bytes.clone(), Copies::Majority)
         .await?;
     context.halls.documents.insert(document, bytes);
-    let command = CatalogueCommand::RegisterDocument {
-        document,
-        file,
-        owner,
-    };
-    let committed = backend
-        .propose_catalogue(audit_entry, command, deadline)
-        .await?;
+    let command = CatalogueCommand::RegisterDocument { document, file, owner };
+    let committed = backend.propose_catalogue(audit_entry, command, deadline).await?;
     committed.outcome.map(drop).map_err(rejections::catalogue)
 }

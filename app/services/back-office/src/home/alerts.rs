@@ -24,11 +24,7 @@ pub(super) fn read(
     entries: &[Entry],
     now: Timestamp,
 ) -> Result<Vec<HomeAlert>, Problem> {
-    let live = || {
-        entries
-            .iter()
-            .filter_map(|it| Some((it, it.event.live_record()?)))
-    };
+    let live = || entries.iter().filter_map(|it| Some((it, it.event.live_record()?)));
     let mut found = BTreeMap::new();
     // The waiting rooms of events and phases. A phase is reported once, with the first night of its tour.
     let mut rooms = BTreeMap::<EventId, EventId>::new();
@@ -68,9 +64,7 @@ pub(super) fn read(
         })?;
     }
     for shard in context.router()?.shards() {
-        for (room, kind) in
-            context.read(shard, |ledger, _| Attention::waiting_draws(ledger, now))?
-        {
+        for (room, kind) in context.read(shard, |ledger, _| Attention::waiting_draws(ledger, now))? {
             if let Some(event) = rooms.get(&room) {
                 let attention = found.entry(*event);
                 attention.or_insert_with(|| Attention::new(now)).note(kind);
@@ -100,12 +94,7 @@ pub(super) fn read(
     Ok(alerts)
 }
 
-fn alert(
-    entry: &Entry,
-    record: &EventRecord,
-    view: AttentionView,
-    refunds: PausedRefunds,
-) -> HomeAlert {
+fn alert(entry: &Entry, record: &EventRecord, view: AttentionView, refunds: PausedRefunds) -> HomeAlert {
     let date = &entry.date.view;
     let sum = match view.kind {
         AttentionKind::RefundsFailed => Some(refunds.failed),

@@ -85,14 +85,8 @@ impl EventSales {
 }
 
 /// Adds the sales of all shards to the events that are not archived.
-pub(super) fn read(
-    context: &Context,
-    calendar: &Calendar,
-    entries: &mut [Entry],
-) -> Result<(), Problem> {
-    let live = entries
-        .iter_mut()
-        .filter(|it| it.event.live_record().is_some());
+pub(super) fn read(context: &Context, calendar: &Calendar, entries: &mut [Entry]) -> Result<(), Problem> {
+    let live = entries.iter_mut().filter(|it| it.event.live_record().is_some());
     let mut live: Vec<&mut Entry> = live.collect();
     for shard in context.router()?.shards() {
         for entries in live.chunks_mut(EVENTS_PER_READ) {
@@ -114,30 +108,20 @@ pub(super) fn tickets(context: &Context, calendar: &Calendar, entries: &[Entry])
 }
 
 /// A series for each currency with sales on the days that are shown.
-pub(super) fn revenue(
-    context: &Context,
-    calendar: &Calendar,
-    entries: &[Entry],
-) -> Vec<DailySales> {
+pub(super) fn revenue(context: &Context, calendar: &Calendar, entries: &[Entry]) -> Vec<DailySales> {
     let mut by_currency = BTreeMap::<&str, Vec<&Entry>>::new();
     for entry in entries {
         // The totals have no revenue if the caller may not see it.
         if let Some(revenue) = entry.date.view.totals.revenue.first() {
-            by_currency
-                .entry(&revenue.currency)
-                .or_default()
-                .push(entry);
+            by_currency.entry(&revenue.currency).or_default().push(entry);
         }
     }
     let income = |earned: Earned| earned.income.clamp(i64::MIN.into(), i64::MAX.into()) as i64;
-    let all = by_currency
-        .into_iter()
-        .map(|(currency, entries)| DailySales {
-            currency: Some(currency.to_owned()),
-            ..series(context, calendar, &entries, income)
-        });
-    all.filter(|it| it.days.iter().any(|day| *day != 0))
-        .collect()
+    let all = by_currency.into_iter().map(|(currency, entries)| DailySales {
+        currency: Some(currency.to_owned()),
+        ..series(context, calendar, &entries, income)
+    });
+    all.filter(|it| it.days.iter().any(|day| *day != 0)).collect()
 }
 
 pub(super) fn archived_with_sales(calendar: &Calendar, entries: &[Entry]) -> u64 {
@@ -161,12 +145,7 @@ struct Part<'a> {
     days: [i64; DAYS],
 }
 
-fn series(
-    context: &Context,
-    calendar: &Calendar,
-    entries: &[&Entry],
-    value: impl Fn(Earned) -> i64,
-) -> DailySales {
+fn series(context: &Context, calendar: &Calendar, entries: &[&Entry], value: impl Fn(Earned) -> i64) -> DailySales {
     let mut parts = BTreeMap::<(u128, u8), Part<'_>>::new();
     let (mut days, mut in_phases) = ([0; DAYS], [0; DAYS]);
     for &entry in entries {
@@ -209,14 +188,8 @@ fn has_history(calendar: &Calendar, entries: &[&Entry]) -> bool {
         AnyEvent::Live(_) => entry.sales.first_at,
         AnyEvent::Archived(archived) => archived.contents.first_posting_at,
     };
-    let is_complete = !entries
-        .iter()
-        .any(|it| is_missing_since(it, calendar.begins[0]));
-    is_complete
-        && entries
-            .iter()
-            .filter_map(first_at)
-            .any(|at| at < calendar.begins[1])
+    let is_complete = !entries.iter().any(|it| is_missing_since(it, calendar.begins[0]));
+    is_complete && entries.iter().filter_map(first_at).any(|at| at < calendar.begins[1])
 }
 
 /// The highest days on which one part has had its best sales, and at least half of all.

@@ -87,12 +87,7 @@ pub async fn show(
 }
 
 /// `None` if an event has entered or left the archive meanwhile.
-fn read(
-    context: &Context,
-    caller: &Caller,
-    chosen: ChosenHouse,
-    filter: &Filter,
-) -> Result<Option<HomeView>, Problem> {
+fn read(context: &Context, caller: &Caller, chosen: ChosenHouse, filter: &Filter) -> Result<Option<HomeView>, Problem> {
     let (rights, now) = (context.rights(caller), context.backend.now());
     let events = context.any_events(rights.event_filter(Task::Figures, chosen));
     let live = events.iter().filter(|event| event.live_record().is_some());
@@ -147,11 +142,7 @@ fn restore_decisions(context: &Context, caller: &Caller) -> Result<u64, Problem>
 }
 
 /// The events by their start.
-fn entries(
-    context: &Context,
-    rights: &Rights,
-    events: Vec<AnyEvent>,
-) -> Result<Vec<Entry>, Problem> {
+fn entries(context: &Context, rights: &Rights, events: Vec<AnyEvent>) -> Result<Vec<Entry>, Problem> {
     let mut dates = dates::read(context, rights, &events)?;
     dates.sort_by_key(|date| (date.at, date.event));
     let mut nights = BTreeMap::<EventId, usize>::new();

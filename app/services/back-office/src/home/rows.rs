@@ -21,14 +21,7 @@ use crate::season::add;
 use crate::season::filter::is_over;
 
 /// The states of a sale, the most active first.
-const STATES: [&str; 6] = [
-    "open",
-    "paused",
-    "scheduled",
-    "sold_out",
-    "closed",
-    "cancelled",
-];
+const STATES: [&str; 6] = ["open", "paused", "scheduled", "sold_out", "closed", "cancelled"];
 
 pub(super) struct List {
     pub upcoming: u64,
@@ -55,12 +48,7 @@ struct State {
 
 impl List {
     /// `entries` are sorted by their start.
-    pub fn read(
-        context: &Context,
-        entries: &[Entry],
-        filter: &Filter,
-        now: Timestamp,
-    ) -> Result<Self, Problem> {
+    pub fn read(context: &Context, entries: &[Entry], filter: &Filter, now: Timestamp) -> Result<Self, Problem> {
         let season = &filter.season;
         let row_of = |entry: &Entry| filter.group.map_or(entry.group, |_| entry.date.event.0);
         let matching = entries.iter().filter(|it| {
@@ -104,11 +92,7 @@ impl List {
             groups.sort_by_key(|it| (it.state.running.is_none(), position(it.dates[0])));
         }
         // After a row that no longer matches, the list begins anew.
-        let is_cursor = |it: &Group<'_>| {
-            it.dates
-                .iter()
-                .any(|it| Some(it.date.event) == season.after())
-        };
+        let is_cursor = |it: &Group<'_>| it.dates.iter().any(|it| Some(it.date.event) == season.after());
         let skipped = groups.iter().position(is_cursor).map_or(0, |last| last + 1);
         let end = skipped + ROWS_PER_PAGE;
         let next = (end < groups.len()).then(|| text::id(groups[end - 1].last().date.event.0));
@@ -116,9 +100,7 @@ impl List {
         Ok(Self {
             upcoming: upcoming.len() as u64,
             past: past.len() as u64,
-            rows: page
-                .map(|it| it.row(context, now))
-                .collect::<Result<_, _>>()?,
+            rows: page.map(|it| it.row(context, now)).collect::<Result<_, _>>()?,
             totals,
             next,
         })
@@ -154,23 +136,13 @@ impl State {
         }
         let activity = |it: &Self| {
             let rank = STATES.iter().position(|state| *state == it.sale);
-            (
-                it.running.is_none(),
-                rank,
-                it.opens_at.is_none(),
-                it.opens_at,
-            )
+            (it.running.is_none(), rank, it.opens_at.is_none(), it.opens_at)
         };
         Ok(states.into_iter().min_by_key(activity).unwrap_or_default())
     }
 
     /// Takes the state of the phase that is open, or else of the next one.
-    fn read_phases(
-        &mut self,
-        context: &Context,
-        night: &EventRecord,
-        now: Timestamp,
-    ) -> Result<(), Problem> {
+    fn read_phases(&mut self, context: &Context, night: &EventRecord, now: Timestamp) -> Result<(), Problem> {
         let phases = Members::of(context, night).phases;
         let Some(phase) = phases.iter().find(|it| !it.plan.rules.has_phase_ended(now)) else {
             return Ok(());
@@ -237,12 +209,7 @@ impl Group<'_> {
         let mut records = self.dates.iter().filter_map(|it| it.event.live_record());
         let mut totals = SeasonTotals::default();
         dates().for_each(|date| add(&mut totals, date));
-        let tickets_on = |day| {
-            self.dates
-                .iter()
-                .map(|it| it.sales.tickets_on(day))
-                .sum::<u32>()
-        };
+        let tickets_on = |day| self.dates.iter().map(|it| it.sales.tickets_on(day)).sum::<u32>();
         let venue = &first.date.view.venue;
         let mut row = HomeRow {
             kind,
@@ -250,9 +217,7 @@ impl Group<'_> {
             event_id: first.date.view.event_id.clone(),
             name: first.date.view.name.clone(),
             venue: dates().all(|it| it.venue == *venue).then(|| venue.clone()),
-            picture: records
-                .find_map(|it| it.details.picture)
-                .map(|it| text::id(it.0)),
+            picture: records.find_map(|it| it.details.picture).map(|it| text::id(it.0)),
             first: time(first, first.event.starts_at()),
             last: time(last, last_day.or(last.event.starts_at())),
             sale: self.state.sale.clone(),
@@ -283,12 +248,7 @@ impl Group<'_> {
             };
             row.tier_sold_out = tier_sold_out(&areas);
             if kind == HomeRowKind::Festival {
-                row.gauges = record
-                    .details
-                    .days
-                    .iter()
-                    .map(|day| areas.gauge(day))
-                    .collect();
+                row.gauges = record.details.days.iter().map(|day| areas.gauge(day)).collect();
             }
         }
         Ok(row)
@@ -317,11 +277,7 @@ fn tier_sold_out(areas: &Areas<'_>) -> Option<String> {
     let mut tickets = all.filter(|it| !it.is_extra() && it.audience == Audience::Public);
     tickets.find_map(|area| {
         let current = tier_for(area, areas.by_section, 1, &[], areas.now)?;
-        let before = area
-            .tiers
-            .iter()
-            .take_while(|it| it.section != current)
-            .last()?;
+        let before = area.tiers.iter().take_while(|it| it.section != current).last()?;
         areas.is_taken(before).then(|| before.name.clone())
     })
 }

@@ -64,9 +64,7 @@ pub(super) fn invitation_mail(
     if !shop.sends_mail {
         return Bytes::new();
     }
-    let known = read_people(&*context.backend, |people, _| {
-        people.person(person).cloned()
-    });
+    let known = read_people(&*context.backend, |people, _| people.person(person).cloned());
     let profile = known.and_then(|known| context.open_profile(&known.profile).ok());
     let mail = Invited {
         to: address.to_string(),

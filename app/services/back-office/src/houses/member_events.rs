@@ -33,10 +33,7 @@ pub(super) fn of_change(
     request: &MemberChange,
 ) -> Result<Vec<EventId>, Problem> {
     let present = read_people(&*context.backend, |people, _| {
-        people
-            .member_events(house, person)
-            .unwrap_or_default()
-            .to_vec()
+        people.member_events(house, person).unwrap_or_default().to_vec()
     });
     match &request.events {
         Some(_) if request.all_events => Err(Problem::field("events", "not with all_events")),
@@ -54,11 +51,7 @@ fn is_of_house(context: &Context, event: EventId, house: HouseId) -> bool {
     known.is_some_and(|event| event.organizer() == house.0)
 }
 
-fn parse(
-    ids: &[String],
-    role: HouseRole,
-    is_known: impl Fn(EventId) -> bool,
-) -> Result<Vec<EventId>, Problem> {
+fn parse(ids: &[String], role: HouseRole, is_known: impl Fn(EventId) -> bool) -> Result<Vec<EventId>, Problem> {
     if role == HouseRole::Everything {
         return Err(Problem::field("events", "not with the role everything"));
     }

@@ -46,9 +46,8 @@ pub fn members_of(context: &Context, caller: &Caller, house: HouseId) -> Vec<Sto
             revision: people.member_revision(house, person),
             contact,
         };
-        let of_record = |(person, role, member): (BuyerId, HouseRole, &Member)| {
-            found(person, role, member.contact.clone())
-        };
+        let of_record =
+            |(person, role, member): (BuyerId, HouseRole, &Member)| found(person, role, member.contact.clone());
         let members: Vec<StoredMember> = people.members(house).map(of_record).collect();
         if members.is_empty() {
             let founder = founder(caller, house);
@@ -60,23 +59,16 @@ pub fn members_of(context: &Context, caller: &Caller, house: HouseId) -> Vec<Sto
 }
 
 /// The recorded members with their roles and invited addresses, for operators.
-pub fn member_addresses(
-    context: &Context,
-    house: HouseId,
-) -> Vec<(BuyerId, HouseRole, Option<String>)> {
+pub fn member_addresses(context: &Context, house: HouseId) -> Vec<(BuyerId, HouseRole, Option<String>)> {
     read_people(&*context.backend, |people, _| {
-        let members = people.members(house).map(|(person, role, member)| {
-            (person, role, open_contact(context, &member.contact).email)
-        });
+        let members = people
+            .members(house)
+            .map(|(person, role, member)| (person, role, open_contact(context, &member.contact).email));
         members.collect()
     })
 }
 
-pub(super) fn view_of_member(
-    context: &Context,
-    caller: &Caller,
-    found: &StoredMember,
-) -> MemberView {
+pub(super) fn view_of_member(context: &Context, caller: &Caller, found: &StoredMember) -> MemberView {
     let is_you = found.person == caller.person;
     let Contact { email, name } = if is_you {
         invited_contact(context, caller)
@@ -98,9 +90,7 @@ pub(super) fn view_of_member(
 /// The contact details that the caller discloses by inviting others: a person's profile, or the name of a program's key.
 pub(super) fn invited_contact(context: &Context, caller: &Caller) -> Contact {
     let key = caller.key.and_then(|key| context.backend.api_key(key));
-    let person = read_people(&*context.backend, |people, _| {
-        people.person(caller.person).cloned()
-    });
+    let person = read_people(&*context.backend, |people, _| people.person(caller.person).cloned());
     let profile = person.and_then(|person| context.open_profile(&person.profile).ok());
     match profile {
         Some(profile) => Contact {

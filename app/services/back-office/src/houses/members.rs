@@ -15,19 +15,13 @@ use people::{HouseId, HouseRole, Invitation, PeopleCommand};
 
 use super::invitation::invitation_mail;
 use super::member_events;
-use super::member_view::{
-    Contact, founder, invited_contact, members_of, seal_contact, view_of_member,
-};
+use super::member_view::{Contact, founder, invited_contact, members_of, seal_contact, view_of_member};
 use super::own::house_name;
 
 const ROLES: &str = "everything, sale, box_office, cashier, gate or numbers";
 
 /// The members of the house.
-pub async fn list(
-    context: &Context,
-    caller: Caller,
-    chosen: ChosenHouse,
-) -> Result<MemberList, Problem> {
+pub async fn list(context: &Context, caller: Caller, chosen: ChosenHouse) -> Result<MemberList, Problem> {
     caller.require_all_events()?;
     let house = context.rights(&caller).house(chosen, Task::House)?;
     catch_up_with_members(context).await?;
@@ -80,13 +74,7 @@ pub async fn invite(
     let about = audit_details(house, person, &request.role, &invitation.events);
     let entry = audit.entry(context, "house.invite", about);
     revoke_orphaned_scanners(context, &audit, house).await?;
-    change_members(
-        context,
-        house,
-        entry,
-        PeopleCommand::Invite(Box::new(invitation)),
-    )
-    .await?;
+    change_members(context, house, entry, PeopleCommand::Invite(Box::new(invitation))).await?;
     let member = member_of(context, &caller, house, person)?;
     Ok(member)
 }
@@ -190,12 +178,7 @@ fn unknown() -> Problem {
     Problem::new(Code::MEMBER_UNKNOWN, "somebody may have removed them")
 }
 
-pub fn member_of(
-    context: &Context,
-    caller: &Caller,
-    house: HouseId,
-    person: BuyerId,
-) -> Result<MemberView, Problem> {
+pub fn member_of(context: &Context, caller: &Caller, house: HouseId, person: BuyerId) -> Result<MemberView, Problem> {
     let mut members = members_of(context, caller, house).into_iter();
     let found = members.find(|found| found.person == person);
     let view = found.map(|found| view_of_member(context, caller, &found));
@@ -209,16 +192,10 @@ async fn catch_up_with_members(context: &Context) -> Result<(), Problem> {
 }
 
 fn member_revision(context: &Context, house: HouseId, person: BuyerId) -> u64 {
-    read_people(&*context.backend, |people, _| {
-        people.member_revision(house, person)
-    })
+    read_people(&*context.backend, |people, _| people.member_revision(house, person))
 }
 
-async fn current_revision(
-    context: &Context,
-    house: HouseId,
-    person: BuyerId,
-) -> Result<u64, Problem> {
+async fn current_revision(context: &Context, house: HouseId, person: BuyerId) -> Result<u64, Problem> {
     catch_up_with_members(context).await?;
     Ok(member_revision(context, house, person))
 }
@@ -230,9 +207,7 @@ async fn change_members(
     entry: AuditEntry,
     command: PeopleCommand,
 ) -> Result<(), Problem> {
-    let outcome = context
-        .propose_for(Some(house), Some(entry), command)
-        .await?;
+    let outcome = context.propose_for(Some(house), Some(entry), command).await?;
     let refused = |rejection| rejections::people(rejection, context.backend.now());
     outcome.map_err(refused)?;
     catch_up_with_members(context).await

@@ -10,9 +10,7 @@ use base::houses::logo::measure;
 use base::identity::{Caller, Role};
 use base::{Context, rejections};
 use catalogue::backend::{SYSTEM, read_people};
-use catalogue::{
-    CatalogueCommand, CatalogueRejection, DocumentId, EarlierLogo, HOUSE_BYTES_MAX, House, text,
-};
+use catalogue::{CatalogueCommand, CatalogueRejection, DocumentId, EarlierLogo, HOUSE_BYTES_MAX, House, text};
 use people::limits::HOUSES_PER_FOUNDER_MAX;
 use people::{HouseId, HouseRole};
 
@@ -88,9 +86,7 @@ pub async fn change(
         // A later revision could become the present one before the command is applied, without a notice.
         if request.revision != known.revision {
             let revision = known.revision;
-            return Err(rejections::catalogue(CatalogueRejection::HouseConflict {
-                revision,
-            }));
+            return Err(rejections::catalogue(CatalogueRejection::HouseConflict { revision }));
         }
         let change = SensitiveChange::BankAccount(account);
         announce(context, &caller, house, change).await?;
@@ -134,10 +130,7 @@ async fn logo_colour(context: &Context, logo: Option<DocumentId>) -> Result<Stri
     let measured = permit.read(move || measure(&file)).await?;
     // Browsers show some pictures that the decoder refuses.
     let measured = measured.inspect_err(|error| tracing::warn!(%error, "a logo is not measured"));
-    Ok(measured
-        .ok()
-        .flatten()
-        .map_or(String::new(), |it| it.to_string()))
+    Ok(measured.ok().flatten().map_or(String::new(), |it| it.to_string()))
 }
 
 /// Whether a replaced logo is kept for issued documents. A house without events has none.
@@ -153,9 +146,8 @@ fn check_houses_founded(context: &Context, caller: &Caller, house: HouseId) -> R
         people.own_house_with_number(caller.person)
     });
     if caller.role == Role::Organizer && own == house && number > HOUSES_PER_FOUNDER_MAX {
-        let detail = format!(
-            "an organizer can found {HOUSES_PER_FOUNDER_MAX} houses; an operator can give this one its name"
-        );
+        let detail =
+            format!("an organizer can found {HOUSES_PER_FOUNDER_MAX} houses; an operator can give this one its name");
         return Err(Problem::new(Code::HOUSES_MAX, detail));
     }
     Ok(())
@@ -174,18 +166,13 @@ pub(super) fn house_view(context: &Context, rights: &Rights, house: HouseId) -> 
         may: tasks.map(|task| task.name().to_owned()).collect(),
         limited: rights.is_limited(house),
         revision: known.as_ref().map_or(0, |known| known.revision),
-        tax: known
-            .as_ref()
-            .and_then(|known| known.tax.as_ref())
-            .map(Tax::of),
+        tax: known.as_ref().and_then(|known| known.tax.as_ref()).map(Tax::of),
         declines_tax: known.as_ref().is_some_and(|known| known.declines_tax),
         tracking_links: known
             .as_ref()
             .map(|known| known.tracking_links.clone())
             .unwrap_or_default(),
-        logo_colour: known
-            .as_ref()
-            .and_then(|it| locale::format::known(&it.logo_colour)),
+        logo_colour: known.as_ref().and_then(|it| locale::format::known(&it.logo_colour)),
         face: known.map_or(Face::default(), |known| Face::of(&known)),
         houses: rights
             .houses()

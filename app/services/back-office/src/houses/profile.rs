@@ -20,11 +20,7 @@ const EMAIL_TEXT_CHARS_MAX: usize = 2_000;
 ///
 /// # Errors
 /// The first field that is not valid.
-pub(crate) fn apply_change(
-    change: &Face,
-    context: &Context,
-    house: &mut House,
-) -> Result<(), Problem> {
+pub(crate) fn apply_change(change: &Face, context: &Context, house: &mut House) -> Result<(), Problem> {
     set("name", &change.name, &mut house.name, line)?;
     set("sender", &change.sender, &mut house.sender, line)?;
     set("colour", &change.colour, &mut house.colour, |given| {
@@ -35,12 +31,7 @@ pub(crate) fn apply_change(
     set("privacy", &change.privacy, &mut house.privacy, statement)?;
     set("terms", &change.terms, &mut house.terms, statement)?;
     set("contact", &change.contact, &mut house.contact, statement)?;
-    set(
-        "email_text",
-        &change.email_text,
-        &mut house.email_text,
-        email_text,
-    )?;
+    set("email_text", &change.email_text, &mut house.email_text, email_text)?;
     translate(change, house)?;
     set("reply_to", &change.reply_to, &mut house.reply_to, |given| {
         let address = Address::typed(given).map_err(|why| why.to_string())?;
@@ -74,17 +65,9 @@ fn translate(change: &Face, house: &mut House) -> Result<(), Problem> {
     let (given, known) = (&change.translations, &mut house.translations);
     crate::translations::merge("translations", given, known, catalogue::HOUSE_BYTES_MAX)?;
     let legal = [&house.imprint, &house.privacy, &house.terms, &house.contact];
-    let translated = house
-        .translations
-        .iter()
-        .filter(|it| legal.contains(&&it.original));
+    let translated = house.translations.iter().filter(|it| legal.contains(&&it.original));
     for it in translated.flat_map(|it| &it.translations) {
-        let refuse = |why| {
-            Problem::field(
-                "translations",
-                format!("a legal text in {} {why}", it.language),
-            )
-        };
+        let refuse = |why| Problem::field("translations", format!("a legal text in {} {why}", it.language));
         Statement::parse(&it.text).map_err(refuse)?;
     }
     let of_email = TranslatedText::find(&house.translations, &house.email_text);
@@ -118,9 +101,7 @@ fn line(given: &str) -> Result<String, String> {
     if is_short && !given.chars().any(char::is_control) && charts::is_visible(given) {
         Ok(given.to_owned())
     } else {
-        Err(format!(
-            "at most {LINE_CHARS_MAX} printable characters in one line"
-        ))
+        Err(format!("at most {LINE_CHARS_MAX} printable characters in one line"))
     }
 }
 
@@ -137,19 +118,14 @@ fn email_text(given: &str) -> Result<String, String> {
 }
 
 /// `None` for an empty IBAN. The stored one need not fit its country, because forms send it back with every change of the house.
-fn bank_account(
-    given: &BankAccount,
-    house: &House,
-) -> Result<Option<catalogue::BankAccount>, Problem> {
+fn bank_account(given: &BankAccount, house: &House) -> Result<Option<catalogue::BankAccount>, Problem> {
     if given.iban.trim().is_empty() {
         return Ok(None);
     }
     let stored = house.bank_account.as_ref().map(|it| &*it.iban);
-    let iban =
-        Iban::parse(&given.iban).filter(|it| it.fits_country() || stored == Some(it.as_str()));
+    let iban = Iban::parse(&given.iban).filter(|it| it.fits_country() || stored == Some(it.as_str()));
     let iban = iban.ok_or_else(|| {
-        let detail =
-            "an IBAN with correct check digits, and the length and structure of its country";
+        let detail = "an IBAN with correct check digits, and the length and structure of its country";
         Problem::field("bank_account.iban", detail)
     })?;
     let holder = line(given.holder.trim()).ok();
@@ -160,8 +136,7 @@ fn bank_account(
     })?;
     let bic = match given.bic.as_deref().map_or("", str::trim) {
         "" => String::new(),
-        bic => parse_bic(bic)
-            .ok_or_else(|| Problem::field("bank_account.bic", "8 or 11 letters and digits"))?,
+        bic => parse_bic(bic).ok_or_else(|| Problem::field("bank_account.bic", "8 or 11 letters and digits"))?,
     };
     let iban = iban.to_string();
     Ok(Some(catalogue::BankAccount { holder, iban, bic }))

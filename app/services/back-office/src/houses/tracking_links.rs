@@ -69,8 +69,7 @@ fn changed(mut links: Vec<String>, request: &TrackingLinksChange) -> Result<Vec<
     })?;
     if let Err(at) = links.binary_search_by(|link| link.as_str().cmp(name.as_str())) {
         if links.len() >= TRACKING_LINKS_MAX {
-            let detail =
-                format!("a house can have {TRACKING_LINKS_MAX} tracking links; remove one");
+            let detail = format!("a house can have {TRACKING_LINKS_MAX} tracking links; remove one");
             return Err(Problem::field("add", detail).with("max", TRACKING_LINKS_MAX));
         }
         links.insert(at, name.as_str().to_owned());

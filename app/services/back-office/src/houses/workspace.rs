@@ -60,12 +60,7 @@ pub struct CurrentTour {
 
 impl Workspace {
     /// `None` for a caller without a house.
-    pub fn read(
-        context: &Context,
-        caller: &Caller,
-        chosen: ChosenHouse,
-        event: Option<EventId>,
-    ) -> Option<Self> {
+    pub fn read(context: &Context, caller: &Caller, chosen: ChosenHouse, event: Option<EventId>) -> Option<Self> {
         let rights = context.rights(caller);
         let houses = || rights.houses().iter().map(|(house, _)| *house);
         let house = houses().find(|house| chosen.0 == Some(*house));
@@ -76,12 +71,9 @@ impl Workspace {
         let is_closed = read_catalogue(&*context.backend, Catalogue::is_closed);
         Some(Self {
             is_closed,
-            is_test_mode: context.is_test_mode(Some(
-                event.as_ref().map_or(house, |it| HouseId(it.organizer())),
-            )),
+            is_test_mode: context.is_test_mode(Some(event.as_ref().map_or(house, |it| HouseId(it.organizer())))),
             may_resume: is_closed && context.is_shop_admin(caller),
-            may_move_backups: context.backup_places.get().is_some()
-                && context.is_shop_admin(caller),
+            may_move_backups: context.backup_places.get().is_some() && context.is_shop_admin(caller),
             house: house_view(context, &rights, house),
             member: contact(context, caller.person).map(Contact::called),
             event: event.and_then(|event| CurrentEvent::of(context, &rights, &event)),

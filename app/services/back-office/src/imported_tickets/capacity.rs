@@ -38,9 +38,7 @@ impl ImportedBytes {
     pub fn read(backend: &dyn Backend) -> Result<Self, NoReplica> {
         let mut by_house = BTreeMap::new();
         for shard in backend.router().into_iter().flat_map(|it| it.shards()) {
-            let events = read(backend, shard, |it, _| {
-                Vec::from_iter(it.imported().bytes())
-            })?;
+            let events = read(backend, shard, |it, _| Vec::from_iter(it.imported().bytes()))?;
             for (event, bytes) in events {
                 let house = backend.event(event).map(|it| HouseId(it.organizer));
                 *by_house.entry(house).or_default() += bytes;
@@ -55,11 +53,7 @@ impl ImportedBytes {
         let own = self.0.values().copied().max().unwrap_or(0);
         [
             Cap::new("imported_ticket_bytes", total, IMPORTED_BYTES_MAX),
-            Cap::share(
-                "house_imported_ticket_bytes",
-                Usage { own, total },
-                IMPORTED_BYTES_MAX,
-            ),
+            Cap::share("house_imported_ticket_bytes", Usage { own, total }, IMPORTED_BYTES_MAX),
         ]
     }
 
@@ -104,16 +98,13 @@ pub(super) async fn require_room(
         let id = |it: &PreviewTicket| ticket_id(event, shard, ShortCode::read(&it.details.code));
         let ids = Vec::from_iter(tickets.iter().map(id));
         room += context.read(shard, |ledger, _| {
-            let replaced = ids
-                .iter()
-                .filter_map(|it| ledger.imported().get(event, *it));
+            let replaced = ids.iter().filter_map(|it| ledger.imported().get(event, *it));
             let sealed = replaced.map(|known| known.ticket.details.len());
             sealed.map(ImportedTickets::bytes_of).sum::<usize>()
         })?;
         tokio::task::yield_now().await;
     }
-    let detail =
-        "the house has used its share of the memory for imported tickets; archive past events";
+    let detail = "the house has used its share of the memory for imported tickets; archive past events";
     if needed <= room {
         Ok(())
     } else {

@@ -17,11 +17,7 @@ use super::store;
 ///
 /// # Errors
 /// A ticket cannot be decrypted, or a command has failed. A repetition continues with the tickets that still have details.
-pub(crate) async fn erase_details(
-    context: &Context,
-    record: &EventRecord,
-    count: &mut u64,
-) -> Result<(), Problem> {
+pub(crate) async fn erase_details(context: &Context, record: &EventRecord, count: &mut u64) -> Result<(), Problem> {
     let (event, mut next) = (record.plan.event, Some(TicketId(0)));
     while let Some(first) = next {
         let page: Vec<ImportedTicket> = context.read(shard(record), |ledger, _| {
@@ -30,9 +26,7 @@ pub(crate) async fn erase_details(
             let page = known.take(IMPORTS_PER_COMMAND_MAX);
             page.map(|known| known.ticket.clone()).collect()
         })?;
-        next = page
-            .last()
-            .and_then(|last| last.id.0.checked_add(1).map(TicketId));
+        next = page.last().and_then(|last| last.id.0.checked_add(1).map(TicketId));
         let mut changed = Vec::new();
         for ticket in page {
             let unreadable = || Problem::new(Code::INTERNAL, "an imported ticket cannot be read");

@@ -41,11 +41,7 @@ const EXAMPLES: usize = 5;
 /// The event into which the caller may import. Called before the file is read.
 ///
 /// Importing issues and voids tickets, and reveals their codes: neither the sale's nor the doors' role is enough.
-pub async fn authorize(
-    context: &Context,
-    caller: &Caller,
-    event_id: &str,
-) -> Result<Arc<EventRecord>, Problem> {
+pub async fn authorize(context: &Context, caller: &Caller, event_id: &str) -> Result<Arc<EventRecord>, Problem> {
     let record = context.event_to_change(parse_event_id(event_id)?).await?;
     context.require(caller, Task::Sale, &record)?;
     context.require(caller, Task::Doors, &record)?;
@@ -109,11 +105,7 @@ pub async fn create(
         return Err(refusal(&answer.preview.questions, &answer.preview));
     }
     capacity::require_room(context, record, shard(record), &tickets).await?;
-    let about = format!(
-        "{} {} tickets",
-        text::id(record.plan.event.0),
-        tickets.len()
-    );
+    let about = format!("{} {} tickets", text::id(record.plan.event.0), tickets.len());
     let entry = audit.entry(context, "tickets.import", about);
     context.add_audit_entry(entry).await?;
     let (places, contested) = (placement.occupied, placement.contested);
@@ -134,12 +126,7 @@ fn refusal(reasons: &[ListFinding], preview: &ListPreview) -> Problem {
 }
 
 /// Makes all imported tickets of an event worthless, forgets whom they named, and puts their standing places on sale.
-pub async fn delete(
-    context: &Context,
-    caller: Caller,
-    audit: AuditContext,
-    event_id: &str,
-) -> Result<(), Problem> {
+pub async fn delete(context: &Context, caller: Caller, audit: AuditContext, event_id: &str) -> Result<(), Problem> {
     let record = authorize(context, &caller, event_id).await?;
     let event = record.plan.event;
     // Tickets that were imported through another node a moment ago are meant as well.
@@ -147,13 +134,9 @@ pub async fn delete(
     context.backend.catch_up(shard(&record), deadline).await?;
     let sealed = context.read(shard(&record), |ledger, _| {
         let known = ledger.imported().of_event(event);
-        known
-            .map(|known| known.ticket.details.clone())
-            .collect::<Vec<_>>()
+        known.map(|known| known.ticket.details.clone()).collect::<Vec<_>>()
     })?;
-    let opened = sealed
-        .iter()
-        .filter_map(|sealed| open_details(context, sealed));
+    let opened = sealed.iter().filter_map(|sealed| open_details(context, sealed));
     let forgotten = opened.map(|details| PreviewTicket {
         details: Details {
             code: details.code,
@@ -168,11 +151,7 @@ pub async fn delete(
     Box::pin(occupied::recount(context, &audit, &record)).await
 }
 
-async fn store(
-    context: &Context,
-    record: &EventRecord,
-    tickets: &[PreviewTicket],
-) -> Result<(), Problem> {
+async fn store(context: &Context, record: &EventRecord, tickets: &[PreviewTicket]) -> Result<(), Problem> {
     let (shard, event) = (shard(record), record.plan.event);
     for tickets in tickets.chunks(IMPORTS_PER_COMMAND_MAX) {
         let tickets = tickets.iter().map(|ticket| ImportedTicket {

@@ -123,11 +123,7 @@ impl Occupied {
 
 /// Makes the record agree with the stored tickets. Each change is followed by another count, because a concurrent import may have
 /// stored tickets meanwhile.
-pub(super) async fn recount(
-    context: &Context,
-    audit: &AuditContext,
-    record: &EventRecord,
-) -> Result<(), Problem> {
+pub(super) async fn recount(context: &Context, audit: &AuditContext, record: &EventRecord) -> Result<(), Problem> {
     if !has_sale(context, record) {
         return Ok(());
     }

@@ -62,9 +62,8 @@ impl Placement {
         for ((mut ticket, before), found) in updates.into_iter().zip(found) {
             let details = &mut ticket.details;
             let known = before.as_ref().and_then(Place::of);
-            let is_same = before.is_some_and(|it| {
-                !it.lacks_place && (&it.section, &it.seat) == (&details.section, &details.seat)
-            });
+            let is_same = before
+                .is_some_and(|it| !it.lacks_place && (&it.section, &it.seat) == (&details.section, &details.seat));
             // The choice of a section lasts as long as the labels stay the same.
             let place = found.or(known.filter(|_| is_same));
             let place = place.filter(|_| !ticket.is_void);
@@ -168,11 +167,7 @@ fn offer_sections(known: &Sections, unknown: BTreeMap<String, String>, preview: 
     let unknown = unknown.into_iter().filter_map(|(value, text)| {
         let chosen = known.chosen.get(&value);
         let section = chosen.and_then(|key| known.names.get(key)).cloned();
-        (section.is_some() || !known.names.contains_key(&value)).then_some(PreviewSection {
-            value,
-            text,
-            section,
-        })
+        (section.is_some() || !known.names.contains_key(&value)).then_some(PreviewSection { value, text, section })
     });
     if !known.names.is_empty() {
         preview.sections = unknown.take(SECTIONS_MAX).collect();
@@ -185,25 +180,13 @@ fn offer_sections(known: &Sections, unknown: BTreeMap<String, String>, preview: 
 /// The ticket's seat, or its code if it has none.
 fn label(ticket: &Details) -> String {
     let seat = ticket.seat.as_deref().unwrap_or(&ticket.code);
-    let parts: Vec<&str> = ticket
-        .section
-        .as_deref()
-        .into_iter()
-        .chain([seat])
-        .collect();
+    let parts: Vec<&str> = ticket.section.as_deref().into_iter().chain([seat]).collect();
     parts.join(" ")
 }
 
 /// Whether an order of this shop has the seat.
-fn is_taken(
-    context: &Context,
-    record: &EventRecord,
-    (section, seat): EventSeat,
-) -> Result<bool, Problem> {
-    let (event, plan) = (
-        record.plan.event,
-        &record.plan.sections[usize::from(section.0)],
-    );
+fn is_taken(context: &Context, record: &EventRecord, (section, seat): EventSeat) -> Result<bool, Problem> {
+    let (event, plan) = (record.plan.event, &record.plan.sections[usize::from(section.0)]);
     context.read(plan.shard, |ledger, _| {
         let (seats, key) = (ledger.seats(), SectionKey { event, section });
         seats.leg_of_seat(key, seat).is_some() || seats.ticket_on_sale(key, seat).is_some()

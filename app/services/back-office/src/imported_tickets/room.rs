@@ -14,11 +14,7 @@ pub(super) struct Room(Vec<(u32, Vec<SectionNo>)>);
 
 impl Room {
     /// What the event's orders and the imported tickets in `occupied` leave. The quantity of a price tier is no limit.
-    pub fn beside(
-        context: &Context,
-        record: &EventRecord,
-        occupied: &Occupied,
-    ) -> Result<Self, Problem> {
+    pub fn beside(context: &Context, record: &EventRecord, occupied: &Occupied) -> Result<Self, Problem> {
         let plan = EventPlan {
             sections: occupied.correction(record)?.sections,
             ..record.plan.clone()

@@ -75,11 +75,10 @@ impl Sections {
         let items = choices.unwrap_or_default().split(',');
         let chosen = items.filter(|item| !item.is_empty()).map(|item| {
             let keys = item.split_once(':').map(|(from, to)| (key(from), key(to)));
-            keys.filter(|(_, to)| names.contains_key(to))
-                .ok_or_else(|| {
-                    let detail = "a section of the list, a colon, and a section of the event";
-                    Problem::field("sections", detail)
-                })
+            keys.filter(|(_, to)| names.contains_key(to)).ok_or_else(|| {
+                let detail = "a section of the list, a colon, and a section of the event";
+                Problem::field("sections", detail)
+            })
         });
         let chosen = chosen.collect::<Result<_, _>>()?;
         Ok(Self { names, chosen })
@@ -100,19 +99,13 @@ impl Sections {
 }
 
 /// The sections except donations, each with the name of its block or area, and its own. All tiers of an area have its oldest section.
-fn sections<'a>(
-    places: &'a Places<'_>,
-) -> impl Iterator<Item = (SectionNo, &'a Layout, [String; 2])> {
+fn sections<'a>(places: &'a Places<'_>) -> impl Iterator<Item = (SectionNo, &'a Layout, [String; 2])> {
     let record = places.record();
     let all = (0..).map(SectionNo).zip(&record.plan.sections);
     all.filter_map(move |(section, plan)| {
         let own = record.section_name(section).to_owned();
         if let Some(area) = record.details.area_of(section) {
-            let named = (
-                area.sections().min()?,
-                &plan.layout,
-                [area.name.clone(), own],
-            );
+            let named = (area.sections().min()?, &plan.layout, [area.name.clone(), own]);
             return (area.kind != AreaKind::Donation).then_some(named);
         }
         let block = places.in_hall(section).and_then(|it| it.block);
@@ -122,11 +115,7 @@ fn sections<'a>(
 }
 
 /// The place of each ticket, if exactly one fits.
-pub(super) fn find(
-    places: &Places<'_>,
-    known: &Sections,
-    tickets: &[&Details],
-) -> Vec<Option<Place>> {
+pub(super) fn find(places: &Places<'_>, known: &Sections, tickets: &[&Details]) -> Vec<Option<Place>> {
     let keys: Vec<Vec<String>> = tickets.iter().map(|it| known.keys(it)).collect();
     let wanted = keys.iter().flatten().map(|it| (it.as_str(), Vec::new()));
     let mut fitting: HashMap<&str, Vec<Place>> = wanted.collect();

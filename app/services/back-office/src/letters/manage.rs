@@ -30,22 +30,13 @@ const PER_EVENT_MAX: usize = 100;
 const KEPT_MS: u64 = 366 * 24 * 3_600_000;
 
 /// The announcements of an event with their delivery progress, newest first.
-pub async fn list(
-    context: &Context,
-    caller: Caller,
-    query: LettersQuery,
-) -> Result<LetterList, Problem> {
+pub async fn list(context: &Context, caller: Caller, query: LettersQuery) -> Result<LetterList, Problem> {
     let unknown = || Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id");
     let event = text::parse_event(&query.event_id).ok_or_else(unknown)?;
     events_to_read(context, &caller, &[event]).await?;
-    context
-        .backend
-        .catch_up(SYSTEM, context.config.limits.deadline)
-        .await?;
+    context.backend.catch_up(SYSTEM, context.config.limits.deadline).await?;
     let mut known = read_people(&*context.backend, |people, _| {
-        let letters = people
-            .letters()
-            .filter(|(_, letter)| letter.events.contains(&event));
+        let letters = people.letters().filter(|(_, letter)| letter.events.contains(&event));
         let letters = letters.filter(|(_, letter)| letter.is_complete);
         letters
             .map(|(id, letter)| (id, StoredLetter::of(letter)))
@@ -73,10 +64,7 @@ pub async fn create(
 ) -> Result<LetterView, Problem> {
     let (events, content) = parse_request(request)?;
     let records = events_to_read(context, caller, &events).await?;
-    context
-        .backend
-        .catch_up(SYSTEM, context.config.limits.deadline)
-        .await?;
+    context.backend.catch_up(SYSTEM, context.config.limits.deadline).await?;
     let id = LetterId(match key {
         Some(key) if !is_preview => id_of_key("usher letter 1", caller.person.0, &key),
         _ => context.random_id(),
@@ -123,43 +111,28 @@ fn parse_request(new_letter: NewLetter) -> Result<(Vec<EventId>, Content), Probl
 }
 
 fn stored(context: &Context, id: LetterId) -> Option<StoredLetter> {
-    read_people(&*context.backend, |people, _| {
-        people.letter(id).map(StoredLetter::of)
-    })
+    read_people(&*context.backend, |people, _| people.letter(id).map(StoredLetter::of))
 }
 
 /// # Errors
 /// The cluster sends no emails, there are no recipients, or an event has reached its limit.
-fn check_sendable(
-    context: &Context,
-    events: &[EventId],
-    people: &BTreeSet<BuyerId>,
-) -> Result<(), Problem> {
+fn check_sendable(context: &Context, events: &[EventId], people: &BTreeSet<BuyerId>) -> Result<(), Problem> {
     if !context.config.shop.sends_mail {
         let detail = "this cluster sends no mails ([mail] in the settings of its nodes)";
         return Err(Problem::new(Code::MAIL_UNAVAILABLE, detail));
     }
     if people.is_empty() {
-        return Err(Problem::new(
-            Code::NO_RECIPIENTS,
-            "nobody has such a ticket",
-        ));
+        return Err(Problem::new(Code::NO_RECIPIENTS, "nobody has such a ticket"));
     }
     check_limit(context, events, 0)
 }
 
 /// Checks that each of the events may have another announcement. `others` is the number of further emails that count as announcements.
-pub(crate) fn check_limit(
-    context: &Context,
-    events: &[EventId],
-    others: usize,
-) -> Result<(), Problem> {
+pub(crate) fn check_limit(context: &Context, events: &[EventId], others: usize) -> Result<(), Problem> {
     let most = read_people(&*context.backend, |people, _| {
         let count = |event: &EventId| {
             let letters = people.letters();
-            letters
-                .filter(|(_, letter)| letter.events.contains(event))
-                .count()
+            letters.filter(|(_, letter)| letter.events.contains(event)).count()
         };
         events.iter().map(count).max()
     });
@@ -172,11 +145,7 @@ pub(crate) fn check_limit(
 }
 
 /// Stores a letter with all its recipients, in as many commands as they need.
-pub(super) async fn store(
-    context: &Context,
-    house: Option<HouseId>,
-    mut letter: LetterPart,
-) -> Result<(), Problem> {
+pub(super) async fn store(context: &Context, house: Option<HouseId>, mut letter: LetterPart) -> Result<(), Problem> {
     let mut rest = std::mem::take(&mut letter.persons);
     loop {
         let count = rest.len().min(PERSONS_PER_COMMAND_MAX);

@@ -20,11 +20,7 @@ use crate::lists::query::Chosen;
 use crate::lists::source;
 
 /// People with an address, each once: a person is the owner of an address.
-pub async fn recipients(
-    context: &Context,
-    events: &[EventId],
-    chosen: &Chosen,
-) -> Result<BTreeSet<BuyerId>, Problem> {
+pub async fn recipients(context: &Context, events: &[EventId], chosen: &Chosen) -> Result<BTreeSet<BuyerId>, Problem> {
     let mut people = BTreeSet::new();
     for event in events {
         let read = |open: OpenEvent| {
@@ -32,22 +28,12 @@ pub async fn recipients(
             let find = move || of_event(&open.context, &open.record, &chosen);
             async move { context.calculations.run(None, find).await? }
         };
-        people.extend(
-            context
-                .read_event(*event, read)
-                .await?
-                .into_iter()
-                .flatten(),
-        );
+        people.extend(context.read_event(*event, read).await?.into_iter().flatten());
     }
     Ok(people)
 }
 
-fn of_event(
-    context: &Context,
-    record: &EventRecord,
-    chosen: &Chosen,
-) -> Result<BTreeSet<BuyerId>, Problem> {
+fn of_event(context: &Context, record: &EventRecord, chosen: &Chosen) -> Result<BTreeSet<BuyerId>, Problem> {
     let mut people = BTreeSet::new();
     let places = Places::of(context, record)?;
     for id in source::orders(context, record)? {
@@ -104,10 +90,7 @@ pub(super) fn held_places(context: &Context, order: &Order) -> Result<Vec<HeldPl
 /// Buyers with a token of another issuer have no address here, and those at the counter only if a clerk has entered one.
 pub(crate) fn has_address(context: &Context, person: BuyerId, order: OrderId) -> bool {
     let (is_known, was_corrected) = read_people(&*context.backend, |people, _| {
-        let (entered, file) = (
-            people.customer(person, order),
-            people.order_file(person, order),
-        );
+        let (entered, file) = (people.customer(person, order), people.order_file(person, order));
         (
             people.person(person).is_some() || entered.is_some_and(|profile| !profile.is_empty()),
             file.is_some_and(|file| !file.mail_to.is_empty()),

@@ -80,17 +80,14 @@ impl EventReminder {
 
     /// The delivery of a protected event's tickets, if its time has come and is not over.
     pub fn delivery_of(record: &EventRecord, now: Timestamp) -> Option<Self> {
-        let is_on =
-            record.details.has_resale_protection && record.plan.rules.sale != Sale::Cancelled;
-        let at =
-            delivery_time(record).filter(|at| is_on && *at <= now && now < at.plus_ms(KEPT_MS))?;
+        let is_on = record.details.has_resale_protection && record.plan.rules.sale != Sale::Cancelled;
+        let at = delivery_time(record).filter(|at| is_on && *at <= now && now < at.plus_ms(KEPT_MS))?;
         Some(Self::delivery_at(record.plan.event, at))
     }
 
     /// Whether it is a delivery that no change of the event's times has replaced.
     pub fn is_present_delivery(self, record: &EventRecord) -> bool {
-        let is_moved =
-            record.details.has_resale_protection && delivery_time(record) != Some(self.at);
+        let is_moved = record.details.has_resale_protection && delivery_time(record) != Some(self.at);
         self.is_delivery && !is_moved
     }
 
@@ -112,8 +109,7 @@ impl EventReminder {
     fn find_holders(self, context: &Context, record: &EventRecord) -> Result<Holders, Problem> {
         let (mut holders, mut sections) = (Holders::new(), BTreeMap::<BuyerId, Vec<_>>::new());
         for id in source::orders(context, record)? {
-            let Some(order) = context.read(id.home(), |ledger, _| ledger.order(id).cloned())?
-            else {
+            let Some(order) = context.read(id.home(), |ledger, _| ledger.order(id).cloned())? else {
                 continue;
             };
             // An order that a fraud review has delayed gets an email of its own.
@@ -225,8 +221,7 @@ pub fn queue_reminders(context: &Context) -> BoxFuture<'_, ()> {
         let now = context.backend.now();
         let records: Vec<Arc<EventRecord>> = read_catalogue(&*context.backend, |catalogue| {
             let events = catalogue.events();
-            let events =
-                events.filter(|it| it.details.has_reminder || it.details.has_resale_protection);
+            let events = events.filter(|it| it.details.has_reminder || it.details.has_resale_protection);
             Vec::from_iter(events.cloned())
         });
         for record in records {
@@ -235,11 +230,7 @@ pub fn queue_reminders(context: &Context) -> BoxFuture<'_, ()> {
                     && let Err(problem) = reminder.queue(context, HouseId(record.organizer)).await
                 {
                     let event = reminder.event;
-                    tracing::warn!(
-                        ?event,
-                        ?problem,
-                        "the reminder of an event is not queued yet"
-                    );
+                    tracing::warn!(?event, ?problem, "the reminder of an event is not queued yet");
                 }
             }
         }

@@ -187,10 +187,7 @@ impl MailSource for EventReminderMails {
             for (id, _) in &finished {
                 // The tickets are in the shop in any case, and one person must not hold up all reminders.
                 if let Err(NoMessage::NotNow(why)) = self.finish(*id).await {
-                    tracing::warn!(
-                        why,
-                        "the tickets of a person's further orders may not be emailed"
-                    );
+                    tracing::warn!(why, "the tickets of a person's further orders may not be emailed");
                 }
             }
             self.letters.record(finished).await

@@ -57,10 +57,7 @@ impl LetterMails {
         let mut archives = Vec::new();
         for event in events.unwrap_or_default() {
             let archive = context.for_event(event).await.map_err(|problem| {
-                NoMessage::NotNow(format!(
-                    "the archive cannot be read: {}",
-                    problem.code().error
-                ))
+                NoMessage::NotNow(format!("the archive cannot be read: {}", problem.code().error))
             })?;
             archives.extend(archive);
         }
@@ -86,12 +83,7 @@ impl LetterMails {
         let content = Content::open(context, &content).ok_or_else(secret)?;
         let profile = self
             .recipient(person, &events, archives)
-            .map_err(|problem| {
-                NoMessage::NotNow(format!(
-                    "the recipient cannot be read: {}",
-                    problem.code().error
-                ))
-            })?;
+            .map_err(|problem| NoMessage::NotNow(format!("the recipient cannot be read: {}", problem.code().error)))?;
         let profile = profile.ok_or_else(|| never("the person is gone"))?;
         let record = events.first().and_then(|event| {
             let mut sources = archives.iter().chain([context]);
@@ -106,12 +98,7 @@ impl LetterMails {
     }
 
     /// A letter goes where the tickets of its events have gone: the box office may have corrected or entered the address of their order.
-    fn recipient(
-        &self,
-        person: BuyerId,
-        events: &[EventId],
-        archives: &[Context],
-    ) -> Result<Option<Profile>, Problem> {
+    fn recipient(&self, person: BuyerId, events: &[EventId], archives: &[Context]) -> Result<Option<Profile>, Problem> {
         let context = &self.context;
         let (known, orders) = read_people(&*context.backend, |people, _| {
             let files = people.order_files_of(person);
@@ -128,9 +115,7 @@ impl LetterMails {
                 }
             }
         }
-        known
-            .map(|known| context.open_profile(&known.profile))
-            .transpose()
+        known.map(|known| context.open_profile(&known.profile)).transpose()
     }
 }
 
@@ -186,9 +171,7 @@ impl MailSource for LetterMails {
             by_letter.entry(id.0).or_default().push(id);
         }
         let queues = by_letter.into_values().map(Vec::into_iter);
-        let mut ids: Vec<_> = take_turns(&*self.context.backend, queues)
-            .take(max)
-            .collect();
+        let mut ids: Vec<_> = take_turns(&*self.context.backend, queues).take(max).collect();
         ids.sort_unstable();
         self.messages(ids)
     }

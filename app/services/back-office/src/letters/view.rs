@@ -35,12 +35,7 @@ impl StoredLetter {
         }
     }
 
-    pub async fn view(
-        &self,
-        context: &Context,
-        id: LetterId,
-        content: Content,
-    ) -> Result<LetterView, Problem> {
+    pub async fn view(&self, context: &Context, id: LetterId, content: Content) -> Result<LetterView, Problem> {
         let view = letter_view(context, &self.events, content, self.people).await?;
         Ok(LetterView {
             sent: self.people.saturating_sub(self.missed + self.due),
@@ -78,12 +73,10 @@ pub async fn letter_view(
         Some(event) => context.any_record(*event).await?,
         None => None,
     };
-    let mails = Language::COMPATIBLE
-        .into_iter()
-        .map(|language| WrittenView {
-            language,
-            text: Written::new(context, record.as_deref(), content.clone(), language).plain(),
-        });
+    let mails = Language::COMPATIBLE.into_iter().map(|language| WrittenView {
+        language,
+        text: Written::new(context, record.as_deref(), content.clone(), language).plain(),
+    });
     Ok(LetterView {
         letter_id: None,
         events: events.iter().map(|event| text::id(event.0)).collect(),

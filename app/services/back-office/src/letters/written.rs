@@ -17,18 +17,11 @@ pub struct Written {
 }
 
 impl Written {
-    pub fn new(
-        context: &Context,
-        record: Option<&EventRecord>,
-        content: Content,
-        language: Language,
-    ) -> Self {
+    pub fn new(context: &Context, record: Option<&EventRecord>, content: Content, language: Language) -> Self {
         let (t, shop) = (AnnouncementTexts::of(language), &context.config.shop);
         let seller = record.map(|record| context.seller(record));
         let seller = seller.as_ref().unwrap_or(&shop.name);
-        let event = record.map_or("", |record| {
-            sale::tickets::words::event_name(record, language)
-        });
+        let event = record.map_or("", |record| sale::tickets::words::event_name(record, language));
         let letterhead = match record {
             Some(record) => Letterhead::of_event(context, record, language),
             None => Letterhead::new(context, None, language),

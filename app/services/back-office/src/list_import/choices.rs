@@ -44,11 +44,7 @@ impl Choices {
     }
 
     /// As [`Self::parse`], for a list whose columns can have only these meanings.
-    pub(super) fn among(
-        kind: ListKind,
-        meanings: &[ColumnMeaning],
-        query: &ImportQuery,
-    ) -> Result<Self, Problem> {
+    pub(super) fn among(kind: ListKind, meanings: &[ColumnMeaning], query: &ImportQuery) -> Result<Self, Problem> {
         let mut columns = BTreeMap::new();
         for (column, name) in items(query.columns.as_deref()) {
             let meaning = meanings.iter().find(|known| known.name() == name);
@@ -77,8 +73,7 @@ impl Choices {
             let (count, name) = item.split_once(':').unwrap_or_default();
             let count = count.trim().parse::<u8>().ok();
             let Some(count) = count.filter(|it| usize::from(*it) <= TICKETS_PER_GUEST_MAX) else {
-                let detail =
-                    format!("a number from 0 to {TICKETS_PER_GUEST_MAX}, a colon, and a name");
+                let detail = format!("a number from 0 to {TICKETS_PER_GUEST_MAX}, a colon, and a name");
                 return Err(Problem::field("tickets", detail));
             };
             tickets.insert(exact_key(name), count);
@@ -96,10 +91,7 @@ impl Choices {
 
     /// Whether one of the `values` is listed with the number of this column.
     pub(super) fn lists_any(&self, column: usize, values: &[String]) -> bool {
-        let is_listed = |value: &String| {
-            self.statuses
-                .contains_key(&(Some(column), exact_key(value)))
-        };
+        let is_listed = |value: &String| self.statuses.contains_key(&(Some(column), exact_key(value)));
         self.statuses.keys().any(|(at, _)| *at == Some(column)) && values.iter().any(is_listed)
     }
 
@@ -113,9 +105,9 @@ impl Choices {
 pub(super) fn items(list: Option<&str>) -> impl Iterator<Item = (Option<usize>, &str)> {
     let items = list.unwrap_or_default().split(',').map(str::trim);
     items.filter(|item| !item.is_empty()).map(|item| {
-        let numbered = item.split_once(':').and_then(|(number, rest)| {
-            Some((Some(number.parse::<usize>().ok()?.checked_sub(1)?), rest))
-        });
+        let numbered = item
+            .split_once(':')
+            .and_then(|(number, rest)| Some((Some(number.parse::<usize>().ok()?.checked_sub(1)?), rest)));
         numbered.unwrap_or((None, item))
     })
 }

@@ -12,9 +12,7 @@ use super::content::{count, has_digit, is_digits, is_listed, is_negative, shorte
 use super::dates::{has_date, is_date, is_occasion, is_time, is_timestamp};
 use super::headings::Rating;
 use super::shape::GROUPS_MAX;
-use super::status_words::{
-    AMOUNT, is_sale, is_valid, mentions_cancellation, status_key, suggests_void, yes_or_no,
-};
+use super::status_words::{AMOUNT, is_sale, is_valid, mentions_cancellation, status_key, suggests_void, yes_or_no};
 use super::terms::{PRODUCT_WORDS, Term, Terms, names_detail};
 use super::validity::of_value;
 
@@ -84,18 +82,11 @@ impl Column {
         let is_marked = || self.has_status(|key| of_value(VoidIf, key) == Some(false));
         let is_denied = || {
             let is_flag = !self.has_status(|key| yes_or_no(key).is_none()) && !self.has_amounts();
-            is_flag
-                && self.has_status(|key| yes_or_no(key) == Some(false))
-                && self.has_status(|key| key != "0")
+            is_flag && self.has_status(|key| yes_or_no(key) == Some(false)) && self.has_status(|key| key != "0")
         };
         let may_void = self.terms.has_any(&[Term::Void, Term::Doubtful]) && is_marked()
-            || self
-                .terms
-                .has_any(&[Term::Paid, Term::Payment, Term::Valid])
-                && is_denied();
-        kind == ListKind::Tickets
-            && may_void
-            && !self.terms.has_any(&[Term::Other, Term::Note, Term::Amount])
+            || self.terms.has_any(&[Term::Paid, Term::Payment, Term::Valid]) && is_denied();
+        kind == ListKind::Tickets && may_void && !self.terms.has_any(&[Term::Other, Term::Note, Term::Amount])
     }
 
     pub fn has_reversals(&self) -> bool {
@@ -106,9 +97,7 @@ impl Column {
     /// `is_order_date`: another column is known to have the date of the event.
     pub fn has_several_events(&self, is_order_date: bool) -> bool {
         let has_events = if self.terms.is_bare_date() {
-            !is_order_date
-                && self.mostly(|cell| has_digit(cell) || has_date(cell))
-                && !self.mostly(is_timestamp)
+            !is_order_date && self.mostly(|cell| has_digit(cell) || has_date(cell)) && !self.mostly(is_timestamp)
         } else if self.terms.is_unknown() {
             !is_order_date && self.has_occasions()
         } else {
@@ -132,8 +121,7 @@ impl Column {
 
     /// As a status, whether its values are groups of rows, whose dates and numbers must be told apart.
     pub fn divides(&self) -> bool {
-        self.lists_events()
-            || self.rating == 0 && self.is_unexplained() && self.sample.len() <= GROUPS_MAX
+        self.lists_events() || self.rating == 0 && self.is_unexplained() && self.sample.len() <= GROUPS_MAX
     }
 
     /// Whether the heading names something that neither makes a row void nor counts guests.
@@ -168,28 +156,20 @@ impl Column {
     pub fn is_unexplained(&self) -> bool {
         use Term as T;
         let is_known = self.is_detail()
-            || self.terms.has_any(&[
-                T::Holder,
-                T::Quantity,
-                T::Companion,
-                T::Adult,
-                T::Child,
-                T::Barcode,
-            ])
+            || self
+                .terms
+                .has_any(&[T::Holder, T::Quantity, T::Companion, T::Adult, T::Child, T::Barcode])
             || self.terms.has(T::Setting) && self.terms.has(T::Ticket)
             || self.terms.is(T::Name, &[T::Ticket])
             || self.terms.is(T::Ticket, &[T::Id, T::Number, T::Code])
             || self.terms.is_bare_date() && self.mostly(has_digit)
             || self.mostly(|cell| {
-                status_key(cell) == AMOUNT && !has_date(cell) && !is_time(cell)
-                    || cell.contains(['€', '$', '£', '@'])
+                status_key(cell) == AMOUNT && !has_date(cell) && !is_time(cell) || cell.contains(['€', '$', '£', '@'])
             });
         // As in `Order outcome`.
-        let is_about_order = self.terms.is(T::Unknown, &[T::Order])
-            && !names_detail(&self.heading)
-            && !self.mostly(has_digit);
-        let is_about_event =
-            self.terms.has(T::Event) && !self.terms.has_any(&[T::Other, T::CheckIn, T::Address]);
+        let is_about_order =
+            self.terms.is(T::Unknown, &[T::Order]) && !names_detail(&self.heading) && !self.mostly(has_digit);
+        let is_about_event = self.terms.has(T::Event) && !self.terms.has_any(&[T::Other, T::CheckIn, T::Address]);
         !is_known || is_about_event || is_about_order && self.terms.has(T::Order)
     }
 
@@ -209,9 +189,7 @@ impl Column {
     }
 
     fn has_word(&self, list: &str) -> bool {
-        words(&self.heading)
-            .iter()
-            .any(|word| is_listed(list, word))
+        words(&self.heading).iter().any(|word| is_listed(list, word))
     }
 
     pub fn is_price(&self) -> bool {
@@ -270,8 +248,7 @@ impl Column {
         if self.terms.has(Term::Note) && self.has_status(|key| is_valid(key).is_none()) {
             return false;
         }
-        let cancels =
-            |key: &str| key.split(' ').count() <= STATUS_WORDS_MAX && mentions_cancellation(key);
+        let cancels = |key: &str| key.split(' ').count() <= STATUS_WORDS_MAX && mentions_cancellation(key);
         let is_plain = |cell: &&String| !cell.contains(['@', '/']);
         let has_cancellation = self
             .sample

@@ -39,9 +39,7 @@ fn is_mostly_valid(rows: &[spreadsheets::Row<'_>], at: usize) -> bool {
         .copied()
         .filter(|it| is_valid(&status_key(it)) == Some(true))
         .collect();
-    let has_others = values
-        .iter()
-        .any(|it| !it.is_empty() && !valid.contains(it));
+    let has_others = values.iter().any(|it| !it.is_empty() && !valid.contains(it));
     has_others && !valid.is_empty() && most(rows, |row| valid.contains(&row.text(at)))
 }
 
@@ -63,9 +61,7 @@ impl Columns {
             &layout.rows
         };
         let heading = |at| layout.header.map_or("", |row| row.text(at));
-        let all = (0..width)
-            .map(|at| Column::of(heading(at), rows, at))
-            .collect();
+        let all = (0..width).map(|at| Column::of(heading(at), rows, at)).collect();
         let mut columns = Self {
             kind: choices.kind,
             all,
@@ -98,8 +94,7 @@ impl Columns {
                         || column.has_hidden_statuses(self.kind)
                         || column.is_unexplained()
                             && column.remark_test().is_none()
-                            && (choices.lists_any(at, &column.sample)
-                                || !has_status && is_mostly_valid(rows, at))
+                            && (choices.lists_any(at, &column.sample) || !has_status && is_mostly_valid(rows, at))
                 }
                 _ => self.kind == ListKind::Tickets && column.has_reversals(),
             };
@@ -131,9 +126,7 @@ impl Columns {
     /// The columns in which single cells may say that their row is void.
     pub fn with_remarks(&self) -> Vec<(usize, RemarkTest)> {
         let columns = self.all.iter().enumerate();
-        columns
-            .filter_map(|(at, it)| Some((at, it.remark_test()?)))
-            .collect()
+        columns.filter_map(|(at, it)| Some((at, it.remark_test()?))).collect()
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (usize, &Column)> {
@@ -158,13 +151,9 @@ impl Columns {
         // Of two columns for the seat, one can have its whole description.
         let is_wordy = |at: usize, meaning| meaning == Seat && self.all[at].mostly(is_prose);
         // Beside `Name`, a `Guest name` that some rows lack is that of a companion.
-        let has_names = self.kind == ListKind::Guests
-            && self
-                .all
-                .iter()
-                .any(|it| it.terms.is(Term::Name, &[]) && !it.has_blanks);
-        let is_companion =
-            |at: usize, meaning| meaning == Name && has_names && self.all[at].has_blanks;
+        let has_names =
+            self.kind == ListKind::Guests && self.all.iter().any(|it| it.terms.is(Term::Name, &[]) && !it.has_blanks);
+        let is_companion = |at: usize, meaning| meaning == Name && has_names && self.all[at].has_blanks;
         candidates.sort_by_key(|&(at, meaning, rating)| {
             (
                 meaning != Code,
@@ -174,10 +163,7 @@ impl Columns {
             )
         });
         for (at, meaning, rating) in candidates {
-            match self
-                .position(meaning)
-                .filter(|_| !meaning.decides_validity())
-            {
+            match self.position(meaning).filter(|_| !meaning.decides_validity()) {
                 None if self.all[at].meaning == Ignore => {
                     (self.all[at].meaning, self.all[at].rating) = (meaning, rating)
                 }
@@ -186,8 +172,7 @@ impl Columns {
                         && self.all[best].rating == rating
                         && self.all[best].sample != self.all[at].sample =>
                 {
-                    self.code_rivals
-                        .extend(self.code_rivals.is_empty().then_some(best));
+                    self.code_rivals.extend(self.code_rivals.is_empty().then_some(best));
                     self.code_rivals.push(at);
                 }
                 _ => {}
@@ -203,31 +188,22 @@ impl Columns {
         let column = &self.all[at];
         // `State`, `Estado`, `Plaats` and `Localidad` are also parts of an address.
         let mut neighbours = self.all.iter().take(at + 2).skip(at.saturating_sub(1));
-        let is_in_address =
-            neighbours.any(|it| it.terms.has(Term::Address) && !it.terms.has(Term::Email));
+        let is_in_address = neighbours.any(|it| it.terms.has(Term::Address) && !it.terms.has(Term::Email));
         let is_count = |cell: &str| count(cell).is_some();
         match meaning {
             // `Payment due` can be a deadline.
             VoidIf => !column.terms.has(Term::Due) || !column.mostly(has_date),
             _ if column.sample.is_empty() => false,
             Code if rating == CODE_UNLIKELY => column.mostly(|cell| {
-                (cell.len() >= UNLIKELY_CODE_BYTES_MIN || !is_digits(cell))
-                    && has_digit(cell)
-                    && !cell.contains(' ')
+                (cell.len() >= UNLIKELY_CODE_BYTES_MIN || !is_digits(cell)) && has_digit(cell) && !cell.contains(' ')
             }),
-            Code => !column.mostly(|cell| {
-                [".png", ".jpg", ".svg", ".pdf"]
-                    .iter()
-                    .any(|end| cell.ends_with(end))
-            }),
+            Code => !column.mostly(|cell| [".png", ".jpg", ".svg", ".pdf"].iter().any(|end| cell.ends_with(end))),
             // `OK` is also Oklahoma.
             Status if column.terms.is(Term::State, &[]) && is_in_address => {
                 column.has_status(|key| key != "ok" && is_valid(key).is_some())
             }
             // Guests have statuses such as `Press`.
-            Status if self.kind == ListKind::Guests => {
-                column.has_status(|key| of_value(Status, key).is_some())
-            }
+            Status if self.kind == ListKind::Guests => column.has_status(|key| of_value(Status, key).is_some()),
             // `Attending` can be a number of people.
             ValidIf if self.kind == ListKind::Guests && column.mostly(is_digits) => {
                 !column.sample.iter().any(|cell| count(cell) > Some(1))
@@ -238,16 +214,9 @@ impl Columns {
                     || !column.has_amounts()
                     || column.has_status(|key| key != "0" && of_value(ValidIf, key) == Some(false))
             }
-            Seat if is_in_address || rating == 1 => {
-                column.mostly(has_digit) && !column.mostly(is_internal_id)
-            }
+            Seat if is_in_address || rating == 1 => column.mostly(has_digit) && !column.mostly(is_internal_id),
             // `Type` can also tell paid tickets from free ones, or sales from cancellations.
-            TicketType
-                if column
-                    .has_status(|key| key == "paid" || is_sale(key) || is_cancellation(key)) =>
-            {
-                false
-            }
+            TicketType if column.has_status(|key| key == "paid" || is_sale(key) || is_cancellation(key)) => false,
             Seat | Row | Section | TicketType => !column.mostly(is_internal_id),
             Name => column.mostly(|cell| {
                 cell.contains(char::is_alphabetic)
@@ -255,9 +224,9 @@ impl Columns {
                     && !is_internal_id(cell)
             }),
             Quantity => column.terms.is(Term::Quantity, &[]) || column.mostly(is_count),
-            Companions => column.mostly(|cell| {
-                is_count(cell) || is_name(cell) || yes_or_no(&status_key(cell)).is_some()
-            }),
+            Companions => {
+                column.mostly(|cell| is_count(cell) || is_name(cell) || yes_or_no(&status_key(cell)).is_some())
+            }
             _ => true,
         }
     }
@@ -267,16 +236,8 @@ impl Columns {
         let is_part = Column::is_name_part;
         let is_buyer = |column: &Column| column.terms.has_any(&[Term::Buyer, Term::Order]);
         let has_holder = self.all.iter().any(|it| is_part(it) && !is_buyer(it));
-        let best = self
-            .all
-            .iter()
-            .filter(|it| is_part(it))
-            .map(|it| it.rating)
-            .max();
-        let has_both = self
-            .position(FirstName)
-            .and(self.position(LastName))
-            .is_some();
+        let best = self.all.iter().filter(|it| is_part(it)).map(|it| it.rating).max();
+        let has_both = self.position(FirstName).and(self.position(LastName)).is_some();
         for column in self.all.iter_mut().filter(|it| is_part(it)) {
             let is_outranked = has_both && column.meaning == Name && Some(column.rating) < best;
             if has_holder && is_buyer(column) || is_outranked {
@@ -318,8 +279,7 @@ impl Columns {
         if has_single_words && self.all.get(at + 1).is_some_and(has_names) {
             // Under headings, single words before full names are more often companies than first names.
             let next = &self.all[at + 1];
-            let has_full_names =
-                !next.heading.is_empty() && next.sample.iter().all(|cell| cell.contains(' '));
+            let has_full_names = !next.heading.is_empty() && next.sample.iter().all(|cell| cell.contains(' '));
             (self.all[at].meaning, self.all[at + 1].meaning) = if has_full_names {
                 (Ignore, Name)
             } else {
@@ -327,20 +287,15 @@ impl Columns {
             };
         }
         // Numbers before the names are running numbers.
-        let has_counts = |it: &&mut Column| {
-            it.heading.is_empty() && it.mostly(|cell| cell.len() == 1 && is_digits(cell))
-        };
+        let has_counts =
+            |it: &&mut Column| it.heading.is_empty() && it.mostly(|cell| cell.len() == 1 && is_digits(cell));
         if let Some(column) = self.all[at..].iter_mut().find(has_counts) {
             column.meaning = Quantity;
         }
     }
 
     fn assume(&mut self, meaning: ColumnMeaning, test: impl Fn(&Column) -> bool) -> Option<usize> {
-        let unused = || {
-            self.all
-                .iter()
-                .position(|it| it.meaning == Ignore && test(it))
-        };
+        let unused = || self.all.iter().position(|it| it.meaning == Ignore && test(it));
         let at = self.position(meaning).or_else(unused)?;
         self.all[at].meaning = meaning;
         Some(at)
@@ -354,11 +309,7 @@ impl Columns {
     }
 
     fn apply(&mut self, choices: &Choices) {
-        let taken: BTreeSet<_> = choices
-            .columns
-            .values()
-            .filter(|it| !it.decides_validity())
-            .collect();
+        let taken: BTreeSet<_> = choices.columns.values().filter(|it| !it.decides_validity()).collect();
         for (at, column) in self.all.iter_mut().enumerate() {
             match choices.columns.get(&at) {
                 Some(meaning) => (column.meaning, column.is_chosen) = (*meaning, true),
@@ -383,10 +334,7 @@ impl Columns {
         };
         for (at, column) in self.all.iter().enumerate() {
             let is_single = column.meaning != Ignore && !column.meaning.decides_validity();
-            if let Some(first) = self
-                .position(column.meaning)
-                .filter(|first| is_single && *first < at)
-            {
+            if let Some(first) = self.position(column.meaning).filter(|first| is_single && *first < at) {
                 return Err(fault(FindingCode::MeaningRepeated, titles(&[first, at])));
             }
         }

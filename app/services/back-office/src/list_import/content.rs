@@ -11,10 +11,7 @@ pub fn tidy(cell: &str) -> String {
     let number = cell.strip_prefix('\'').filter(|rest| is_digits(rest));
     let cell = spreadsheets::without_apostrophe(formula.or(number).unwrap_or(cell));
     let text = clean(&shortened(cell, CELL_CHARS_MAX)).into_owned();
-    let is_placeholder = matches!(
-        &*text,
-        "-" | "--" | "–" | "—" | "NULL" | "null" | "n/a" | "N/A"
-    );
+    let is_placeholder = matches!(&*text, "-" | "--" | "–" | "—" | "NULL" | "null" | "n/a" | "N/A");
     if charts::is_visible(&text) && !is_placeholder {
         text
     } else {
@@ -44,8 +41,7 @@ pub fn has_digit(text: &str) -> bool {
 
 /// Whether a text has several words, of which one is of a language, as titles and remarks do and codes do not.
 pub fn is_prose(text: &str) -> bool {
-    let is_word =
-        |word: &str| word.len() > 3 && !has_digit(word) && word.contains(char::is_lowercase);
+    let is_word = |word: &str| word.len() > 3 && !has_digit(word) && word.contains(char::is_lowercase);
     text.contains(' ') && text.split(' ').any(is_word)
 }
 
@@ -68,7 +64,6 @@ pub fn is_internal_id(text: &str) -> bool {
 /// Reads `2`, `2.0`, `2E+00`, `+2`, `2x` and `2 tickets`.
 pub fn count(text: &str) -> Option<u32> {
     let text = text.trim_start_matches(['+', 'x', '×', ' ']);
-    let text =
-        text.trim_end_matches(|letter: char| letter.is_alphabetic() || " .×".contains(letter));
+    let text = text.trim_end_matches(|letter: char| letter.is_alphabetic() || " .×".contains(letter));
     label(text.trim_end_matches("E+00")).parse().ok()
 }

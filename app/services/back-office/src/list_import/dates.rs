@@ -67,9 +67,7 @@ pub fn is_date(text: &str) -> bool {
 
 fn is_date_word(word: &str) -> bool {
     word.len() <= "19h30".len() && word.starts_with(|first: char| first.is_ascii_digit())
-        || [WEEKDAYS, MONTHS, OTHER_WORDS]
-            .iter()
-            .any(|list| is_listed(list, word))
+        || [WEEKDAYS, MONTHS, OTHER_WORDS].iter().any(|list| is_listed(list, word))
 }
 
 /// As in `12/3`, `12.3.`, `12.03.27` and `2027-03-12`.
@@ -79,9 +77,7 @@ fn is_numeric_date(word: &str) -> bool {
     match word.splitn(4, ['.', '/', '-']).collect::<Vec<_>>()[..] {
         [day, month] => word.contains('/') && is_short(day) && is_short(month),
         [year, month, day] if is_year(year) => is_short(month) && is_short(day),
-        [day, month, year] => {
-            is_short(day) && is_short(month) && (year.is_empty() || is_short(year) || is_year(year))
-        }
+        [day, month, year] => is_short(day) && is_short(month) && (year.is_empty() || is_short(year) || is_year(year)),
         _ => false,
     }
 }
@@ -93,10 +89,7 @@ pub fn is_start(cell: &str) -> bool {
 
 /// Whether a cell has a time at which no event starts, such as `14:23` or `14:20:07`.
 pub fn is_timestamp(cell: &str) -> bool {
-    let mut parts = cell
-        .split(':')
-        .skip(1)
-        .map(|part| part.get(..2)?.parse::<u8>().ok());
+    let mut parts = cell.split(':').skip(1).map(|part| part.get(..2)?.parse::<u8>().ok());
     let (minutes, seconds) = (parts.next().flatten(), parts.next().flatten());
     minutes.is_some_and(|minutes| !minutes.is_multiple_of(5)) || seconds > Some(0)
 }

@@ -49,10 +49,7 @@ impl Doubt {
     }
 
     pub fn blocking_if(self, is_blocking: bool) -> Self {
-        Self {
-            is_blocking,
-            ..self
-        }
+        Self { is_blocking, ..self }
     }
 
     /// Makes it blocking, and apart from its family.
@@ -118,17 +115,10 @@ impl Inquiry<'_> {
         let known = &columns[column].statuses;
         let status = known.iter().position(|it| it.value == doubt.value);
         let status = status.unwrap_or(known.len());
-        let question = Question {
-            code,
-            column,
-            status,
-        };
+        let question = Question { code, column, status };
         if status == known.len() {
             if columns.iter().map(|it| it.statuses.len()).sum::<usize>() >= STATUSES_MAX {
-                return Err(fault(
-                    FindingCode::TooManyStatuses,
-                    title(column, &columns[column]),
-                ));
+                return Err(fault(FindingCode::TooManyStatuses, title(column, &columns[column])));
             }
             let is_assumed = answer.is_none() && !doubt.is_blocking;
             columns[column].statuses.push(PreviewStatus {

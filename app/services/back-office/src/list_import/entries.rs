@@ -3,18 +3,14 @@
 //! One column is read, for member numbers often with a second one ([`member_check`]). Every row counts unless it is
 //! empty or its status is not valid. The checks of structure do not apply.
 
-use api_types::imports::{
-    ColumnMeaning, FindingCode, ImportQuery, ListPreview, PreviewColumn, PreviewStatus,
-};
+use api_types::imports::{ColumnMeaning, FindingCode, ImportQuery, ListPreview, PreviewColumn, PreviewStatus};
 use api_types::phases::{FILE_ENTRIES_MAX, LISTED_CODE_CHARS_MIN, LISTED_CODE_DIGITS_MIN};
 use api_types::problem::Problem;
 use catalogue::{ListKind as EntryKind, MemberCheck};
 use charts::formats::label;
 use people::address::Address;
 use people::secrets::PeopleSecrets;
-use sale::queue::access::{
-    LoadedAccess, hash_of_check, hash_of_entry, hash_of_member, hash_of_person,
-};
+use sale::queue::access::{LoadedAccess, hash_of_check, hash_of_entry, hash_of_member, hash_of_person};
 use sale::vouchers::text::letters;
 use spreadsheets::{Row, Sheet};
 
@@ -61,9 +57,7 @@ pub struct Entries {
 pub fn choices(kind: EntryKind, query: &ImportQuery) -> Result<Choices, Problem> {
     match kind {
         EntryKind::Emails => Choices::among(ListKind::Guests, ColumnMeaning::OF_ADDRESSES, query),
-        EntryKind::MemberNumbers => {
-            Choices::among(ListKind::Tickets, ColumnMeaning::OF_MEMBERS, query)
-        }
+        EntryKind::MemberNumbers => Choices::among(ListKind::Tickets, ColumnMeaning::OF_MEMBERS, query),
         EntryKind::Codes => Choices::among(ListKind::Tickets, ColumnMeaning::OF_CODES, query),
     }
 }
@@ -74,9 +68,7 @@ impl Entries {
         let mut preview = ListPreview::default();
         let sheet = open(file, choices, &mut preview);
         let mut void = Vec::new();
-        let mut hashes = match sheet
-            .and_then(|(sheet, _)| hashes(&sheet, list, choices, &mut preview, &mut void))
-        {
+        let mut hashes = match sheet.and_then(|(sheet, _)| hashes(&sheet, list, choices, &mut preview, &mut void)) {
             Ok(hashes) => hashes,
             Err(fault) => {
                 let is_empty = fault.code == FindingCode::Empty;
@@ -110,12 +102,7 @@ impl Entries {
     /// Asks once about all entries that the file repeats, or that the phase has already. They are faults until the caller accepts them.
     ///
     /// An entry of an earlier file stays in this one too, so that removing either file leaves the other one complete.
-    pub fn ask_about_repeats(
-        &self,
-        known: &LoadedAccess,
-        choices: &Choices,
-        preview: &mut ListPreview,
-    ) {
+    pub fn ask_about_repeats(&self, known: &LoadedAccess, choices: &Choices, preview: &mut ListPreview) {
         let listed = self.hashes.iter().filter(|(hash, _)| known.lists(*hash));
         let mut repeats = self.repeats.clone();
         repeats.extend(listed.map(|(_, line)| (*line, None)));
@@ -150,12 +137,7 @@ impl Entries {
     }
 
     /// Asks about the entries that this file marks as void while an earlier one admits them.
-    pub fn ask_about_void(
-        &self,
-        known: &LoadedAccess,
-        choices: &Choices,
-        preview: &mut ListPreview,
-    ) {
+    pub fn ask_about_void(&self, known: &LoadedAccess, choices: &Choices, preview: &mut ListPreview) {
         let is_valid = |hash: &u64| self.hashes.binary_search_by_key(hash, |it| it.0).is_ok();
         let void = self.void.iter();
         let listed = void.filter(|(hash, _)| known.lists(*hash) && !is_valid(hash));
@@ -180,10 +162,7 @@ impl Entries {
 
     /// See [`catalogue::AccessFile`].
     pub fn document(&self) -> Vec<u8> {
-        self.hashes
-            .iter()
-            .flat_map(|(hash, _)| hash.to_be_bytes())
-            .collect()
+        self.hashes.iter().flat_map(|(hash, _)| hash.to_be_bytes()).collect()
     }
 
     pub fn count(&self) -> u32 {
@@ -193,8 +172,7 @@ impl Entries {
 
 /// The first column from which entries are read.
 fn read_column(preview: &ListPreview) -> Option<usize> {
-    let is_read =
-        |it: &PreviewColumn| it.meaning != ColumnMeaning::Ignore && !it.meaning.decides_validity();
+    let is_read = |it: &PreviewColumn| it.meaning != ColumnMeaning::Ignore && !it.meaning.decides_validity();
     preview.columns.iter().position(is_read)
 }
 
@@ -265,11 +243,7 @@ fn choose_column(
 ) -> Result<(usize, Column, Option<CheckColumn>), Fault> {
     let column = |at| Column {
         is_chosen: choices.columns.contains_key(&at),
-        ..Column::of(
-            layout.header.map_or("", |row| row.text(at)),
-            &layout.rows,
-            at,
-        )
+        ..Column::of(layout.header.map_or("", |row| row.text(at)), &layout.rows, at)
     };
     let mut columns: Vec<_> = (0..width(layout, choices)?).map(column).collect();
     preview.columns = columns.iter().map(Column::view).collect();
@@ -280,8 +254,7 @@ fn choose_column(
         EntryKind::Emails => ColumnMeaning::Email,
         EntryKind::Codes | EntryKind::MemberNumbers => ColumnMeaning::Code,
     };
-    let at =
-        entry_column::chosen(choices, meaning)?.or_else(|| entry_column::detect(kind, &columns));
+    let at = entry_column::chosen(choices, meaning)?.or_else(|| entry_column::detect(kind, &columns));
     let at = at.ok_or_else(|| fault(FindingCode::EntriesMissing, ""))?;
     preview.columns[at].meaning = meaning;
     let check = match kind {
@@ -328,12 +301,7 @@ fn hash_of_address(list: &List<'_>, cell: &str) -> Result<u64, Fault> {
 }
 
 /// The hash of an entry together with the second value of its row, if the file has such a column.
-fn with_check(
-    list: &List<'_>,
-    entry: u64,
-    row: Row<'_>,
-    column: Option<CheckColumn>,
-) -> Result<u64, Fault> {
+fn with_check(list: &List<'_>, entry: u64, row: Row<'_>, column: Option<CheckColumn>) -> Result<u64, Fault> {
     let Some(CheckColumn { check, at }) = column else {
         return Ok(entry);
     };

@@ -24,23 +24,16 @@ const NUMBER_WORDS: &str = "number numbers nummer nummern nr no id";
 fn rate(kind: EntryKind, heading: &str) -> u8 {
     let (terms, words) = (Terms::of(heading), words(heading));
     let has_word = |list: &str, test: fn(&str, &str) -> bool| {
-        list.split(' ')
-            .any(|known| words.iter().any(|word| test(word, known)))
+        list.split(' ').any(|known| words.iter().any(|word| test(word, known)))
     };
     let ends_with = |list| has_word(list, |word, end| word.ends_with(end));
     let (is_exact, is_likely) = match kind {
-        EntryKind::Emails => (
-            terms.is(Term::Email, &[Term::Address]),
-            terms.has(Term::Email),
-        ),
+        EntryKind::Emails => (terms.is(Term::Email, &[Term::Address]), terms.has(Term::Email)),
         EntryKind::Codes => {
             let is_code = terms.has(Term::Code)
                 || ends_with("code codes")
                 || words.iter().any(|word| is_listed(CODE_WORDS, word));
-            (
-                terms.is(Term::Code, &[]),
-                is_code && !terms.has(Term::Address),
-            )
+            (terms.is(Term::Code, &[]), is_code && !terms.has(Term::Address))
         }
         EntryKind::MemberNumbers => {
             let is_member = has_word(MEMBER_WORDS, |word, start| word.starts_with(start));
@@ -75,10 +68,7 @@ fn known_header<'a>(kind: EntryKind, head: &[Row<'a>]) -> Option<Row<'a>> {
     let rated = head.iter().enumerate().filter_map(|(at, row)| {
         let below = head.get(at + 1);
         let ratings = (0..row.width.min(COLUMNS_MAX)).filter_map(|column| {
-            let (rating, next) = (
-                rate(kind, row.text(column)),
-                below.map_or("", |it| it.text(column)),
-            );
+            let (rating, next) = (rate(kind, row.text(column)), below.map_or("", |it| it.text(column)));
             (rating > 0 && rate(kind, next) == 0).then(|| (is_like_entry(kind, next), rating))
         });
         Some(((!is_lone(*row), ratings.max()?, Reverse(at)), *row))
@@ -86,11 +76,7 @@ fn known_header<'a>(kind: EntryKind, head: &[Row<'a>]) -> Option<Row<'a>> {
     rated.max_by_key(|(rating, _)| *rating).map(|(_, row)| row)
 }
 
-pub fn layout<'a>(
-    kind: EntryKind,
-    sheet: &'a Sheet,
-    choices: &Choices,
-) -> Result<Layout<'a>, Fault> {
+pub fn layout<'a>(kind: EntryKind, sheet: &'a Sheet, choices: &Choices) -> Result<Layout<'a>, Fault> {
     if choices.header_line.is_some() {
         return Layout::of(sheet, choices).map(without_footer);
     }
@@ -108,19 +94,11 @@ pub fn layout<'a>(
         Some(header) => header.body().partition(is_total_row),
         None => sheet.rows().skip_while(is_above).partition(is_total_row),
     };
-    let skipped = sheet
-        .rows()
-        .take_while(is_above)
-        .chain(totals)
-        .map(|row| row.line);
+    let skipped = sheet.rows().take_while(is_above).chain(totals).map(|row| row.line);
     let skipped = skipped
         .filter(|line| header.is_none_or(|it| it.line != *line))
         .collect();
-    Ok(without_footer(Layout {
-        header,
-        rows,
-        skipped,
-    }))
+    Ok(without_footer(Layout { header, rows, skipped }))
 }
 
 /// Skips a last line such as "Exported by Ada", if an empty line sets it apart.
@@ -128,9 +106,7 @@ fn without_footer(mut layout: Layout<'_>) -> Layout<'_> {
     if let [.., before, last] = layout.rows[..]
         && last.line > before.line + 1
         && is_lone(last)
-        && last
-            .filled()
-            .all(|cell| is_prose(cell) && !cell.contains('@'))
+        && last.filled().all(|cell| is_prose(cell) && !cell.contains('@'))
     {
         layout.rows.pop();
         layout.skipped.push(last.line);
@@ -150,10 +126,7 @@ pub fn detect(kind: EntryKind, columns: &[Column]) -> Option<usize> {
     };
     let open = || columns.iter().enumerate().filter(|(_, it)| is_open(it));
     let best = open().map(|(_, it)| rating(it)).max()?;
-    match open()
-        .filter(|(_, it)| rating(it) == best)
-        .collect::<Vec<_>>()[..]
-    {
+    match open().filter(|(_, it)| rating(it) == best).collect::<Vec<_>>()[..] {
         [(at, _)] => Some(at),
         _ => None,
     }

@@ -11,19 +11,14 @@ use super::layout::Layout;
 use super::validity::{self, Verdict};
 
 /// The verdict of each row. The columns of `preview` that have no meaning yet can become statuses.
-pub fn judge(
-    layout: &Layout<'_>,
-    choices: &Choices,
-    preview: &mut ListPreview,
-) -> Result<Vec<Verdict>, Fault> {
+pub fn judge(layout: &Layout<'_>, choices: &Choices, preview: &mut ListPreview) -> Result<Vec<Verdict>, Fault> {
     let mut choices = choices.clone();
     choices.kind = ListKind::Tickets;
     let columns = Columns::detect(layout, preview.columns.len(), &choices);
     for ((_, column), view) in columns.iter().zip(&mut preview.columns) {
         // Dates, such as the start of a membership, do not divide an access list.
-        let is_status = column.meaning.decides_validity()
-            && !column.lists_events()
-            && !column.has_several_events(false);
+        let is_status =
+            column.meaning.decides_validity() && !column.lists_events() && !column.has_several_events(false);
         if is_status && view.meaning == ColumnMeaning::Ignore {
             view.meaning = column.meaning;
         }

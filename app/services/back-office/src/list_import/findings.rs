@@ -51,10 +51,7 @@ pub fn unreadable(error: ReadError) -> Fault {
 }
 
 /// A note that names the first items; `None` without any.
-pub fn listing(
-    code: FindingCode,
-    items: impl IntoIterator<Item = impl ToString>,
-) -> Option<ListFinding> {
+pub fn listing(code: FindingCode, items: impl IntoIterator<Item = impl ToString>) -> Option<ListFinding> {
     let mut items = items.into_iter();
     let first = items.by_ref().take(NAMED_MAX);
     let mut first: Vec<String> = first.map(|item| item.to_string()).collect();
@@ -85,9 +82,7 @@ fn sentence(code: FindingCode) -> &'static str {
         }
         CodeTooLong => "the code has more than {} characters",
         CodeRepeated => "the code is the same as in line {}, but can admit only one person",
-        CellsShifted => {
-            "there are more cells than headings; put texts that contain the separator in quotation marks"
-        }
+        CellsShifted => "there are more cells than headings; put texts that contain the separator in quotation marks",
         StatusUnknown => "the status `{}` is not known; list it in `valid` or `void`",
         StatusEmpty => "the column `{}` is empty; list its number and a colon in `valid` or `void`",
         TooManyStatuses => "the column `{}` has too many different values for a status",
@@ -100,15 +95,11 @@ fn sentence(code: FindingCode) -> &'static str {
         HeaderUnclear => {
             "these lines above the headings look like rows of the list: {}; choose the headings with `header_line`"
         }
-        LineUnclear => {
-            "the line with `{}` is unlike the others, and may be no ticket; list it in `valid` or `void`"
-        }
+        LineUnclear => "the line with `{}` is unlike the others, and may be no ticket; list it in `valid` or `void`",
         ColumnUnclear => {
             "the unused column `{}` divides the lines into groups, which may be dates or cancellations; set it to `status` or `ignore` with `columns`"
         }
-        CodeUnclear => {
-            "another column than `{}` may have the ticket codes; choose one with `columns`"
-        }
+        CodeUnclear => "another column than `{}` may have the ticket codes; choose one with `columns`",
         CodeEmpty => {
             "lines with a ticket but no code: {}; add the codes, or list the column's number and a colon in `void`"
         }
@@ -122,9 +113,7 @@ fn sentence(code: FindingCode) -> &'static str {
         GuestRepeated => {
             "`{}` is on several lines; list `line` and its number, or `repeated` for all, in `valid` or `void`"
         }
-        NameEmpty => {
-            "lines without a name: {}; add the names, or list the column's number and a colon in `void`"
-        }
+        NameEmpty => "lines without a name: {}; add the names, or list the column's number and a colon in `void`",
         QuantityUnclear => {
             "the column `{}` may count people; set it to `quantity`, `ignore` or, in a guest list, `companions` with `columns`"
         }
@@ -172,9 +161,7 @@ fn sentence(code: FindingCode) -> &'static str {
         CheckEmpty => "the second column is empty; fill it in, or remove the line",
         EntryEmpty => "the entry is empty; fill it in, or remove the line",
         EntryUnclear => "`{}` is unlike the other entries; remove the line",
-        EntryRepeated => {
-            "the entry is the same as in line {}; list `repeated` in `valid` to accept such entries"
-        }
+        EntryRepeated => "the entry is the same as in line {}; list `repeated` in `valid` to accept such entries",
         EntryListed => {
             "the entry is in an earlier file of this phase; list `repeated` in `valid` to accept such entries"
         }

@@ -28,17 +28,11 @@ impl<'a> Line<'a> {
             &[',', ';']
         };
         for part in without_bullet(text).split(separators) {
-            let (emails, words): (Vec<&str>, Vec<&str>) =
-                part.split_whitespace().partition(|word| word.contains('@'));
-            let bare = |email: &'a str| {
-                email
-                    .trim_matches(['(', ')', '"'])
-                    .trim_start_matches("mailto:")
-            };
+            let (emails, words): (Vec<&str>, Vec<&str>) = part.split_whitespace().partition(|word| word.contains('@'));
+            let bare = |email: &'a str| email.trim_matches(['(', ')', '"']).trim_start_matches("mailto:");
             line.emails.extend(emails.into_iter().map(bare));
             let words = words.join(" ");
-            let (name, tickets) =
-                split_quantity(without_phone(&words).trim_end_matches([' ', '-', '–', ':']));
+            let (name, tickets) = split_quantity(without_phone(&words).trim_end_matches([' ', '-', '–', ':']));
             // A bare number before the name is a running number.
             if !(names.is_empty() && line.emails.is_empty() && is_digits(&words)) {
                 line.tickets = tickets.or(line.tickets);
@@ -46,18 +40,15 @@ impl<'a> Line<'a> {
             names.extend((!name.is_empty()).then_some(name));
         }
         let name = names.join(", ");
-        let unquoted = name
-            .strip_prefix('"')
-            .and_then(|rest| rest.strip_suffix('"'));
+        let unquoted = name.strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
         line.name = unquoted.unwrap_or(&name).to_owned();
         line
     }
 }
 
 pub fn without_bullet(text: &str) -> &str {
-    let is_bullet = |word: &str| {
-        matches!(word, "-" | "*" | "•") || word.strip_suffix(['.', ')']).is_some_and(is_digits)
-    };
+    let is_bullet =
+        |word: &str| matches!(word, "-" | "*" | "•") || word.strip_suffix(['.', ')']).is_some_and(is_digits);
     text.split_once(' ')
         .filter(|(first, _)| is_bullet(first))
         .map_or(text, |(_, rest)| rest)
@@ -81,21 +72,14 @@ fn split_quantity(text: &str) -> (String, Option<u32>) {
         .or_else(|| in_words(text))
         .or_else(|| before_name(text));
     if let Some((name, count)) = found {
-        return (
-            name.trim_end_matches([' ', '(', '-', '–', ':']).to_owned(),
-            Some(count),
-        );
+        return (name.trim_end_matches([' ', '(', '-', '–', ':']).to_owned(), Some(count));
     }
     // As in `Noor +1 (press)`.
     let inside = text.split_once('+').and_then(|(name, rest)| {
         let (count, remark) = rest.trim_start().split_once(' ')?;
-        let count = number(count)
-            .filter(|_| !remark.starts_with(|first: char| ('1'..='9').contains(&first)))?;
+        let count = number(count).filter(|_| !remark.starts_with(|first: char| ('1'..='9').contains(&first)))?;
         let name = format!("{} {remark}", name.trim_end_matches([' ', '(']));
-        Some((
-            without_phone(name.trim()).to_owned(),
-            Some(count.saturating_add(1)),
-        ))
+        Some((without_phone(name.trim()).to_owned(), Some(count.saturating_add(1))))
     });
     inside.unwrap_or_else(|| (text.to_owned(), None))
 }

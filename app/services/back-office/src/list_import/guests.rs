@@ -57,11 +57,7 @@ fn guests(table: &mut Table<'_>, records: &[Record<'_>]) -> Result<Vec<ListedGue
 }
 
 /// `None` if the row gets no ticket.
-fn guest(
-    table: &mut Table<'_>,
-    record: Record<'_>,
-    habits: &Habits,
-) -> Result<Option<GuestRequest>, Fault> {
+fn guest(table: &mut Table<'_>, record: Record<'_>, habits: &Habits) -> Result<Option<GuestRequest>, Fault> {
     let (row, _) = record;
     let (name, email) = (table.name(row)?, table.cell(row, ColumnMeaning::Email)?);
     if !table.is_valid(record)? {
@@ -77,11 +73,7 @@ fn guest(
         .iter()
         .any(|at| Line::parse(&tidy(row.text(*at))).tickets.is_some());
     let is_blocking = has_note || may_be_party(&line.name);
-    if !is_counted
-        && !table.is_json
-        && line.tickets.is_none()
-        && (is_blocking || habits.suggest_party(&line.name))
-    {
+    if !is_counted && !table.is_json && line.tickets.is_none() && (is_blocking || habits.suggest_party(&line.name)) {
         match count_party(table, &mut line, habits) {
             Err(unclear) if is_blocking => return Err(unclear),
             Err(unclear) if table.preview.questions.len() < NAMED_MAX => {
@@ -109,24 +101,16 @@ fn guest(
         }
         _ => return Err(invalid()),
     };
-    let printed = Some(line.name)
-        .filter(|name| !name.is_empty())
-        .or(email.clone());
+    let printed = Some(line.name).filter(|name| !name.is_empty()).or(email.clone());
     match printed.filter(|name| is_line(name, NAME_CHARS_MAX)) {
-        Some(name) => Ok(Some(GuestRequest {
-            name,
-            email,
-            quantity,
-        })),
+        Some(name) => Ok(Some(GuestRequest { name, email, quantity })),
         None => Err(fault(FindingCode::NameInvalid, &name)),
     }
 }
 
 /// Takes the number of tickets from the end of the name, or from the caller.
 fn count_party(table: &mut Table<'_>, line: &mut Line<'_>, habits: &Habits) -> Result<(), Fault> {
-    let numbered = habits
-        .split(&line.name)
-        .map(|(name, count)| (name.to_owned(), count));
+    let numbered = habits.split(&line.name).map(|(name, count)| (name.to_owned(), count));
     let mut tickets = numbered
         .as_ref()
         .map(|(_, count)| *count)
@@ -136,11 +120,7 @@ fn count_party(table: &mut Table<'_>, line: &mut Line<'_>, habits: &Habits) -> R
         tickets = table.choices.tickets.get(&value).copied();
         if parties.len() < STATUSES_MAX && parties.iter().all(|it| it.value != value) {
             let text = shortened(&line.name, EXAMPLE_CHARS_MAX);
-            parties.push(PreviewParty {
-                value,
-                text,
-                tickets,
-            });
+            parties.push(PreviewParty { value, text, tickets });
         }
     }
     let tickets = tickets.ok_or_else(|| fault(FindingCode::PartyUnclear, &line.name))?;
@@ -179,11 +159,9 @@ fn quantity(table: &Table<'_>, (row, _): Record<'_>, line: &Line<'_>) -> Result<
 fn ticket_count(cell: &str) -> Option<u32> {
     match cell.split_once('+') {
         Some(("", further)) => count(further)?.checked_add(1),
-        Some((own, further)) => count(cell).or_else(|| {
-            count(own)
-                .filter(|_| !own.ends_with('E'))?
-                .checked_add(count(further)?)
-        }),
+        Some((own, further)) => {
+            count(cell).or_else(|| count(own).filter(|_| !own.ends_with('E'))?.checked_add(count(further)?))
+        }
         None => count(cell),
     }
 }

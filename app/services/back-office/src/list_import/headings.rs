@@ -35,20 +35,17 @@ pub fn meanings(kind: ListKind, heading: &str) -> Vec<(Meaning, Rating)> {
 
 fn validity(kind: ListKind, terms: &Terms, heading: &str) -> Option<Meaning> {
     let beside = [
-        Ticket, Barcode, Code, Order, Payment, Holder, Status, State, Date, Timestamp, Negation,
-        Number,
+        Ticket, Barcode, Code, Order, Payment, Holder, Status, State, Date, Timestamp, Negation, Number,
     ];
     let is_negated = terms.has(Negation) || heading.to_lowercase().starts_with("no ");
     let is_void = terms.is(Void, &beside)
         || terms.is(Void, &[Amount, Reason, Ticket])
         || terms.is(Due, &[Amount, Payment]) && kind == ListKind::Tickets;
     // As in `Will you attend?`.
-    let asks_for_reply =
-        kind == ListKind::Guests && heading.ends_with('?') && terms.is(Reply, &[Event, Unknown]);
+    let asks_for_reply = kind == ListKind::Guests && heading.ends_with('?') && terms.is(Reply, &[Event, Unknown]);
     // Guests pay nothing, and `Valid on` is the day of the event.
     let is_valid = terms.is(Paid, &beside) && kind == ListKind::Tickets
-        || (terms.is(Valid, &beside) || terms.is(Reply, &beside))
-            && !terms.has_any(&[Date, Timestamp])
+        || (terms.is(Valid, &beside) || terms.is(Reply, &beside)) && !terms.has_any(&[Date, Timestamp])
         || asks_for_reply;
     if is_void || is_valid {
         return Some(if is_void == is_negated {
@@ -69,10 +66,7 @@ fn code(terms: &Terms, heading: &str) -> Option<Rating> {
     let is_worded = !has_digit(heading);
     let rules = [
         (heading == "code", DOCUMENTED),
-        (
-            terms.is(Barcode, &[Code, Ticket, Number, Holder, CheckIn]),
-            8,
-        ),
+        (terms.is(Barcode, &[Code, Ticket, Number, Holder, CheckIn]), 8),
         (
             terms.is(Code, &[Ticket, CheckIn]) && terms.has_any(&[Ticket, CheckIn]),
             7,
@@ -156,12 +150,7 @@ fn ticket_type(terms: &Terms) -> Option<Rating> {
 /// Whether a heading counts guests, which lists of replies use for companions only. `People` and `Total guests` count the whole party.
 pub fn names_guests(heading: &str) -> bool {
     let (words, terms) = (charts::formats::words(heading), Terms::of(heading));
-    let is_guests = |word: &String| {
-        is_listed(
-            "guests gaste invites invitados ospiti invitati gasten",
-            word,
-        )
-    };
+    let is_guests = |word: &String| is_listed("guests gaste invites invitados ospiti invitati gasten", word);
     words.iter().any(is_guests) && !terms.has_any(&[Ticket, Amount])
 }
 
@@ -170,12 +159,9 @@ fn quantity(kind: ListKind, terms: &Terms, heading: &str) -> Option<(Meaning, Ra
     let words = charts::formats::words(heading);
     // `Number of tickets` and `Nombre` count; `Ticket number` and `Guest no.` do not.
     let is_plural = words.last().is_some_and(|word| {
-        word.ends_with(['s', 'i'])
-            || word.ends_with("en")
-            || is_listed("people gaste persone", word)
+        word.ends_with(['s', 'i']) || word.ends_with("en") || is_listed("people gaste persone", word)
     });
-    let counts = is_plural && (terms.is(Ticket, &beside) || terms.is(Holder, &beside))
-        || words == ["nombre"];
+    let counts = is_plural && (terms.is(Ticket, &beside) || terms.is(Holder, &beside)) || words == ["nombre"];
     if terms.is(Companion, &beside) || words == ["plus", "1"] {
         Some((Meaning::Companions, 1))
     } else if terms.is(Quantity, &beside) {

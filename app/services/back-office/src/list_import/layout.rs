@@ -62,9 +62,7 @@ pub fn rate_header<'a>(kind: ListKind, cells: impl Iterator<Item = &'a str>) -> 
         }
     }
     let has_key = match kind {
-        ListKind::Tickets => found
-            .get(&Code)
-            .is_some_and(|rating| *rating > CODE_UNLIKELY),
+        ListKind::Tickets => found.get(&Code).is_some_and(|rating| *rating > CODE_UNLIKELY),
         ListKind::Guests => [Name, FirstName, LastName, Email]
             .iter()
             .any(|it| found.contains_key(it)),
@@ -107,16 +105,13 @@ fn is_like_rows(sheet: &Sheet, at: usize, kind: ListKind) -> bool {
     let is_plain = most(&cells, is_known) || has_key && kind == ListKind::Tickets;
     let mut neighbours = above.last().into_iter().chain(below.first());
     let is_alike = neighbours.any(|other| have_alike_cells(row, *other));
-    let has_peer = above
-        .iter()
-        .any(|other| other.filled().len() >= row.filled().len());
+    let has_peer = above.iter().any(|other| other.filled().len() >= row.filled().len());
     // A value such as `Guest` recurs in its column, in rows that are no copies of this one.
     let recurs = || {
         let mut others = head.iter().filter(|other| !other.filled().eq(row.filled()));
         let is_same = |(one, other): (&str, &str)| !one.is_empty() && one == other;
         others.any(|other| {
-            row.cells().zip(other.cells()).any(is_same)
-                && !rate_header(kind, other.filled()).is_full(*other)
+            row.cells().zip(other.cells()).any(is_same) && !rate_header(kind, other.filled()).is_full(*other)
         })
     };
     if has_peer {
@@ -146,10 +141,7 @@ impl<'a> Layout<'a> {
                 .or_else(|| unknown_header(sheet, choices.kind)),
         };
         let titles = match header {
-            Some(header) => sheet
-                .rows()
-                .take_while(|row| row.line < header.line)
-                .count(),
+            Some(header) => sheet.rows().take_while(|row| row.line < header.line).count(),
             None if choices.header_line.is_some() => 0,
             None => title_rows(sheet, choices),
         };
@@ -157,17 +149,8 @@ impl<'a> Layout<'a> {
             Some(header) => header.body().partition(is_total_row),
             None => sheet.rows().skip(titles).partition(is_total_row),
         };
-        let skipped = sheet
-            .rows()
-            .take(titles)
-            .chain(totals)
-            .map(|row| row.line)
-            .collect();
-        Ok(Self {
-            header,
-            rows,
-            skipped,
-        })
+        let skipped = sheet.rows().take(titles).chain(totals).map(|row| row.line).collect();
+        Ok(Self { header, rows, skipped })
     }
 
     /// A fault if lines above the detected header look like the rows below it.
@@ -180,20 +163,14 @@ impl<'a> Layout<'a> {
                 && !label.ends_with(':')
                 && (has_digit(label) || Terms::of(label).has(Term::Unknown))
         };
-        let peers = sheet
-            .rows()
-            .take_while(|row| row.line < header.line)
-            .filter(is_peer);
+        let peers = sheet.rows().take_while(|row| row.line < header.line).filter(is_peer);
         let is_alike = |row: &Row<'_>| {
             let mut pairs = row.cells().zip(first.cells());
             have_alike_cells(*row, first)
-                && pairs.all(|(one, other)| {
-                    one.is_empty() || other.is_empty() || has_digit(one) == has_digit(other)
-                })
+                && pairs.all(|(one, other)| one.is_empty() || other.is_empty() || has_digit(one) == has_digit(other))
         };
-        let is_guest = |row: &Row<'_>| {
-            choices.kind == ListKind::Guests && row.filled().next().is_some_and(is_full_name)
-        };
+        let is_guest =
+            |row: &Row<'_>| choices.kind == ListKind::Guests && row.filled().next().is_some_and(is_full_name);
         let has_guests = peers.clone().filter(is_guest).count() >= TITLE_ROWS_MAX;
         let rows = peers.filter(|row| is_alike(row) || has_guests && is_guest(row));
         listing(FindingCode::HeaderUnclear, rows.map(|row| row.line))
@@ -215,16 +192,9 @@ fn unknown_header(sheet: &Sheet, kind: ListKind) -> Option<Row<'_>> {
                     .filled()
                     .any(|it| Terms::of(it).has_any(&[Term::Order, Term::Email]))
         }
-        ListKind::Guests => {
-            widest > 1
-                && sheet
-                    .head()
-                    .take_while(|row| row.line < first.line)
-                    .all(is_lone)
-        }
+        ListKind::Guests => widest > 1 && sheet.head().take_while(|row| row.line < first.line).all(is_lone),
     };
-    (is_table && !first.filled().any(is_value) && first.cells().zip(next.cells()).any(is_heading))
-        .then_some(first)
+    (is_table && !first.filled().any(is_value) && first.cells().zip(next.cells()).any(is_heading)).then_some(first)
 }
 
 /// Number of the rows above a list without a header.
@@ -236,16 +206,12 @@ fn title_rows(sheet: &Sheet, choices: &Choices) -> usize {
         .collect();
     let is_title = |(at, row): &(usize, &Row<'_>)| {
         let text = row.filled().next().unwrap_or_default();
-        let ends_title =
-            |gap: usize| gap == 1 || gap <= TITLE_ROWS_MAX && head[gap].filled().count() > 1;
+        let ends_title = |gap: usize| gap == 1 || gap <= TITLE_ROWS_MAX && head[gap].filled().count() > 1;
         let is_set_apart = matches!(gaps[..], [gap] if *at < gap && ends_title(gap));
         let is_heading = match choices.kind {
             ListKind::Tickets => {
                 is_prose(text)
-                    || head.len() > 1
-                        && has_digits
-                        && !has_digit(text)
-                        && text.len() != head[1].text(0).len()
+                    || head.len() > 1 && has_digits && !has_digit(text) && text.len() != head[1].text(0).len()
             }
             ListKind::Guests => is_guest_heading(text) || is_set_apart && !choices.is_typed,
         };

@@ -54,24 +54,15 @@ pub fn column(
     if !can_be_guessed(&layout.rows, numbers) {
         return Ok(None);
     }
-    let open =
-        (0..preview.columns.len()).filter(|at| *at != numbers && !choices.columns.contains_key(at));
+    let open = (0..preview.columns.len()).filter(|at| *at != numbers && !choices.columns.contains_key(at));
     let named = CHECKS.into_iter().flat_map(|(check, meaning)| {
-        let is_named =
-            move |at: &usize| layout.header.is_some_and(|row| names(row.text(*at), check));
+        let is_named = move |at: &usize| layout.header.is_some_and(|row| names(row.text(*at), check));
         open.clone()
             .filter(is_named)
             .map(move |at| (CheckColumn { check, at }, meaning))
     });
-    let gaps = |at: usize| {
-        layout
-            .rows
-            .iter()
-            .filter(|row| row.text(at).trim().is_empty())
-            .count()
-    };
-    let best = named
-        .min_by_key(|(column, _)| (is_widely_shared(&layout.rows, column.at), gaps(column.at)));
+    let gaps = |at: usize| layout.rows.iter().filter(|row| row.text(at).trim().is_empty()).count();
+    let best = named.min_by_key(|(column, _)| (is_widely_shared(&layout.rows, column.at), gaps(column.at)));
     let (column, meaning) = best.ok_or_else(|| fault(FindingCode::CheckMissing, ""))?;
     preview.columns[column.at].meaning = meaning;
     Ok(Some(column))
@@ -89,9 +80,7 @@ fn names(heading: &str, check: MemberCheck) -> bool {
     match check {
         MemberCheck::Email => terms.is(Term::Email, &[Term::Address]),
         MemberCheck::Surname => terms.is(Term::Last, &[Term::Name]),
-        MemberCheck::Postcode => words(heading)
-            .iter()
-            .any(|word| is_listed(POSTCODE_WORDS, word)),
+        MemberCheck::Postcode => words(heading).iter().any(|word| is_listed(POSTCODE_WORDS, word)),
     }
 }
 
@@ -101,9 +90,7 @@ fn is_widely_shared(rows: &[Row<'_>], at: usize) -> bool {
     for value in rows.iter().map(|row| letters(row.text(at))) {
         *counts.entry(value).or_default() += 1;
     }
-    counts
-        .into_values()
-        .any(|count| count > 2 && count * 4 > rows.len())
+    counts.into_values().any(|count| count > 2 && count * 4 > rows.len())
 }
 
 /// The number of last characters that all numbers share, such as a year or a branch.
@@ -129,15 +116,7 @@ fn can_be_guessed(rows: &[Row<'_>], at: usize) -> bool {
         }
     };
     let ending = shared_ending(&numbers);
-    let stem = |number: &str| {
-        number
-            .chars()
-            .rev()
-            .skip(ending + NEIGHBOUR_CHARS)
-            .collect::<String>()
-    };
-    let neighbours = numbers
-        .windows(2)
-        .filter(|pair| stem(&pair[0]) == stem(&pair[1]));
+    let stem = |number: &str| number.chars().rev().skip(ending + NEIGHBOUR_CHARS).collect::<String>();
+    let neighbours = numbers.windows(2).filter(|pair| stem(&pair[0]) == stem(&pair[1]));
     numbers.iter().any(is_short) || neighbours.count() * 10 > numbers.len()
 }

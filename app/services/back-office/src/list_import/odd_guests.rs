@@ -51,11 +51,7 @@ impl<'a> Entry<'a> {
 
     /// In `Ada Quill (press)`, the word in brackets describes a guest.
     fn bare_name(&self) -> &str {
-        self.name
-            .split(['(', ','])
-            .next()
-            .unwrap_or_default()
-            .trim()
+        self.name.split(['(', ',']).next().unwrap_or_default().trim()
     }
 
     fn has_words(&self) -> bool {
@@ -64,23 +60,14 @@ impl<'a> Entry<'a> {
 
     /// Scripts without capitals often have no space in a full name.
     fn is_one_word(&self) -> bool {
-        !self.has_words()
-            && self
-                .name
-                .contains(|it: char| it.is_uppercase() || it.is_lowercase())
+        !self.has_words() && self.name.contains(|it: char| it.is_uppercase() || it.is_lowercase())
     }
 
     /// The text before a number or a letter, as in `Table 4`, `Table IV` and `Table D`.
     fn stem(&self) -> Option<&str> {
         let is_label = |word: &str| word.len() == 1 || word.chars().all(|it| "IVX".contains(it));
-        let before_label = self
-            .name
-            .rfind(' ')
-            .filter(|at| is_label(&self.name[at + 1..]));
-        let end = self
-            .name
-            .find(|it: char| it.is_ascii_digit())
-            .or(before_label)?;
+        let before_label = self.name.rfind(' ').filter(|at| is_label(&self.name[at + 1..]));
+        let end = self.name.find(|it: char| it.is_ascii_digit()).or(before_label)?;
         Some(&self.name[..end]).filter(|stem| !stem.is_empty())
     }
 
@@ -89,17 +76,14 @@ impl<'a> Entry<'a> {
         let name = self.bare_name().split(" - ").next().unwrap_or_default();
         let mut words = name.split_whitespace().rev().enumerate();
         words.any(|(from_end, word)| {
-            word.chars().all(char::is_lowercase)
-                && (from_end == 0 || word.chars().count() > PARTICLE_CHARS_MAX)
+            word.chars().all(char::is_lowercase) && (from_end == 0 || word.chars().count() > PARTICLE_CHARS_MAX)
         })
     }
 
     /// As in `Ben Orr (maybe)`, `Ben Orr - ill`, `Ben Orr?` and `Thanks! Ben`.
     fn has_remark(&self) -> bool {
         let parts = ["(", " - ", " – ", ": "].map(|sign| self.name.split_once(sign));
-        let is_remark = |(_, remark): (&str, &str)| {
-            remark.starts_with(char::is_lowercase) && !names_audience(remark)
-        };
+        let is_remark = |(_, remark): (&str, &str)| remark.starts_with(char::is_lowercase) && !names_audience(remark);
         self.name.contains(['?', '!']) || parts.into_iter().flatten().any(is_remark)
     }
 }
@@ -137,9 +121,7 @@ impl<'a> GuestPattern<'a> {
             *series.entry(stem.to_owned()).or_default() += 1;
         }
         let quantity = columns.position(ColumnMeaning::Quantity);
-        let parts = columns
-            .iter()
-            .filter(|(at, it)| *at != key && it.is_name_part());
+        let parts = columns.iter().filter(|(at, it)| *at != key && it.is_name_part());
         let details: Vec<usize> = parts.map(|(at, _)| at).chain(quantity).collect();
         let first = layout.rows.first().map_or(0, |row| row.line);
         Self {
@@ -148,9 +130,7 @@ impl<'a> GuestPattern<'a> {
             quantity,
             is_on_top: layout.header.is_none() && layout.skipped.iter().all(|line| *line > first),
             has_lower_case: is_usual(&|it| it.text.contains(char::is_lowercase)),
-            has_capitals: most(&entries, |it| {
-                it.name.contains(char::is_uppercase) && !it.is_phrase()
-            }),
+            has_capitals: most(&entries, |it| it.name.contains(char::is_uppercase) && !it.is_phrase()),
             has_full_names: is_usual(&|it| it.has_words()),
             has_few_single_words: most(&entries, Entry::has_words),
             has_digits: most(&entries, |it| has_digit(&it.name)),
@@ -169,8 +149,7 @@ impl<'a> GuestPattern<'a> {
     /// In the order of their lines.
     pub fn odd_lines(&self) -> Vec<(u64, Doubt)> {
         // If one block of lines starts with a title, the others may do so as well.
-        let has_titles =
-            (1..self.entries.len()).any(|at| self.starts_block(at) && self.may_be_title(at));
+        let has_titles = (1..self.entries.len()).any(|at| self.starts_block(at) && self.may_be_title(at));
         // Every line of a copied chat has a time, so none is unlike its neighbours.
         let timed = self.entries.iter().filter(|it| has_time(&it.name)).count();
         let odd = self.entries.iter().enumerate().filter_map(|(at, entry)| {
@@ -179,9 +158,7 @@ impl<'a> GuestPattern<'a> {
                 Some(length) => doubt.among(length, "numbered"),
                 None if self.may_be_title(at) || self.is_total(at) => doubt,
                 None if has_time(&entry.name) => doubt.blocking_if(false).among(timed, "times"),
-                None if self.is_unusual(entry) || has_titles && self.starts_block(at) => {
-                    doubt.blocking_if(false)
-                }
+                None if self.is_unusual(entry) || has_titles && self.starts_block(at) => doubt.blocking_if(false),
                 None => return None,
             };
             Some((entry.row.line, doubt))
@@ -199,17 +176,10 @@ impl<'a> GuestPattern<'a> {
         } = &self.entries[at];
         let is_below_gap = match at {
             0 => self.is_on_top,
-            _ => {
-                self.entries[at - 1].row.line + 1 < row.line
-                    && self.skipped.binary_search(&(row.line - 1)).is_err()
-            }
+            _ => self.entries[at - 1].row.line + 1 < row.line && self.skipped.binary_search(&(row.line - 1)).is_err(),
         };
         let next = self.entries.get(at + 1);
-        is_below_gap
-            && is_lone(*row)
-            && !has_email
-            && !has_count
-            && next.is_some_and(|it| it.row.line == row.line + 1)
+        is_below_gap && is_lone(*row) && !has_email && !has_count && next.is_some_and(|it| it.row.line == row.line + 1)
     }
 
     /// For lines such as `Table 4`, among which the guests stand.
@@ -229,8 +199,7 @@ impl<'a> GuestPattern<'a> {
         if entry.has_email || entry.has_count || has_bullet(&entry.text) && !is_date(&entry.text) {
             return false;
         }
-        let is_single =
-            self.has_full_names && entry.is_one_word() && next.is_some_and(Entry::has_words);
+        let is_single = self.has_full_names && entry.is_one_word() && next.is_some_and(Entry::has_words);
         if !is_lone(entry.row) {
             return is_single && at == 0 && self.is_on_top && !entry.row.filled().any(has_digit);
         }
@@ -251,8 +220,7 @@ impl<'a> GuestPattern<'a> {
 
     /// Whether the line starts a group after an empty line with one word, or is a first line that differs from all others.
     fn is_set_apart(&self, at: usize) -> bool {
-        let gap =
-            |at: usize| Some(self.entries.get(at)?.row.line > self.entries[at - 1].row.line + 1);
+        let gap = |at: usize| Some(self.entries.get(at)?.row.line > self.entries[at - 1].row.line + 1);
         if at > 0 {
             return gap(at) == Some(true) && !self.entries[at].has_words() && self.has_full_names;
         }
@@ -271,22 +239,19 @@ impl<'a> GuestPattern<'a> {
             Some(column) => count(entry.row.text(column)),
             None => Line::parse(&entry.text).tickets,
         };
-        let sum = above.iter().fold(0_u32, |sum, it| {
-            sum.saturating_add(tickets(it).unwrap_or(1))
-        });
+        let sum = above
+            .iter()
+            .fold(0_u32, |sum, it| sum.saturating_add(tickets(it).unwrap_or(1)));
         // The sum of many is rarely a guest's quantity by chance.
         let is_unlike = above.len() > 2 && sum as usize > above.len()
             || self.has_full_names && !last.has_words()
-            || above
-                .iter()
-                .all(|it| it.row.filled().len() > last.row.filled().len());
+            || above.iter().all(|it| it.row.filled().len() > last.row.filled().len());
         above.len() > 1 && tickets(last) == Some(sum) && !last.has_email && is_unlike
     }
 
     /// Weaker signs, with which a line is more often a guest than not.
     fn is_unusual(&self, entry: &Entry<'_>) -> bool {
-        let is_bare =
-            is_lone(entry.row) && !entry.has_email && !entry.has_count && !has_bullet(&entry.text);
+        let is_bare = is_lone(entry.row) && !entry.has_email && !entry.has_count && !has_bullet(&entry.text);
         let is_organization = |word: &String| is_listed(ORGANIZATION_WORDS, word);
         !self.has_remarks && entry.has_remark()
             || is_bare && words(entry.bare_name()).iter().any(is_organization)

@@ -31,9 +31,7 @@ impl CodeForm {
         lengths.sort_unstable();
         Self {
             has_digits: !lengths.is_empty() && lengths.len() * 2 >= codes.len(),
-            has_lower_case: most(&codes, |code| {
-                has_digit(code) && code.contains(char::is_lowercase)
-            }),
+            has_lower_case: most(&codes, |code| has_digit(code) && code.contains(char::is_lowercase)),
             has_spaces: most(&codes, |code| code.contains(' ')),
             lengths,
         }
@@ -41,11 +39,8 @@ impl CodeForm {
 
     /// A random code lacks digits now and then, but keeps its length and its alphabet.
     pub fn is_word(&self, text: &str) -> bool {
-        let has_other_letters =
-            !text.is_ascii() || !self.has_lower_case && text.contains(char::is_lowercase);
-        self.has_digits
-            && !has_digit(text)
-            && (has_other_letters || self.lengths.binary_search(&text.len()).is_err())
+        let has_other_letters = !text.is_ascii() || !self.has_lower_case && text.contains(char::is_lowercase);
+        self.has_digits && !has_digit(text) && (has_other_letters || self.lengths.binary_search(&text.len()).is_err())
     }
 
     fn usual_length(&self) -> usize {
@@ -57,16 +52,12 @@ impl CodeForm {
     fn has_several(&self, text: &str) -> bool {
         let is_code = |part: &&str| part.len() == self.usual_length() && has_digit(part);
         let signs: [&[char]; 2] = [&[' ', '\r', '\n', ',', ';', '/', '|'], &['-', '–']];
-        text.len() > 2 * self.usual_length()
-            && signs
-                .iter()
-                .any(|signs| text.split(*signs).filter(is_code).count() > 1)
+        text.len() > 2 * self.usual_length() && signs.iter().any(|signs| text.split(*signs).filter(is_code).count() > 1)
     }
 
     /// `next` is the following code, which is as short among running numbers.
     fn differs(&self, text: &str, next: Option<&str>) -> bool {
-        let is_short = text.len() * 2 < self.usual_length()
-            && next.is_none_or(|next| next.len() > text.len() + 1);
+        let is_short = text.len() * 2 < self.usual_length() && next.is_none_or(|next| next.len() > text.len() + 1);
         self.has_digits && (is_short || text.contains(' ') && !self.has_spaces)
     }
 }
@@ -97,8 +88,7 @@ impl<'a> TicketPattern<'a> {
         let rows: Vec<Row<'_>> = sample(&layout.rows).collect();
         let width = rows.iter().map(|row| row.width).min().unwrap_or(0);
         let width = layout.header.map_or(width, |header| header.width);
-        let filled =
-            (0..width).filter(|at| *at != key && most(&rows, |row| !row.text(*at).is_empty()));
+        let filled = (0..width).filter(|at| *at != key && most(&rows, |row| !row.text(*at).is_empty()));
         Self {
             rows: &layout.rows,
             key,
@@ -111,24 +101,13 @@ impl<'a> TicketPattern<'a> {
 
     /// In the order of their lines.
     pub fn odd_lines(&self) -> Vec<(u64, Doubt)> {
-        let odd =
-            (0..self.rows.len()).filter_map(|at| Some((self.rows[at], self.is_blocking(at)?)));
+        let odd = (0..self.rows.len()).filter_map(|at| Some((self.rows[at], self.is_blocking(at)?)));
         let odd: Vec<_> = odd.take(ODD_LINES_MAX + 1).collect();
         let doubt = |(row, is_blocking): &(Row<'_>, bool)| {
-            let doubt = Doubt::new(
-                FindingCode::LineUnclear,
-                self.key,
-                &tidy(row.text(self.key)),
-            );
-            (
-                row.line,
-                doubt.blocking_if(*is_blocking).among(odd.len(), "unusual"),
-            )
+            let doubt = Doubt::new(FindingCode::LineUnclear, self.key, &tidy(row.text(self.key)));
+            (row.line, doubt.blocking_if(*is_blocking).among(odd.len(), "unusual"))
         };
-        odd.iter()
-            .filter(|_| odd.len() <= ODD_LINES_MAX)
-            .map(doubt)
-            .collect()
+        odd.iter().filter(|_| odd.len() <= ODD_LINES_MAX).map(doubt).collect()
     }
 
     /// `None` for an ordinary row.
@@ -142,9 +121,8 @@ impl<'a> TicketPattern<'a> {
         if !is_word && !self.form.differs(code, next.map(|row| row.text(self.key))) {
             return None;
         }
-        let deviates = |(at, has_digits): &&(usize, bool)| {
-            row.text(*at).is_empty() || has_digit(row.text(*at)) != *has_digits
-        };
+        let deviates =
+            |(at, has_digits): &&(usize, bool)| row.text(*at).is_empty() || has_digit(row.text(*at)) != *has_digits;
         let deviations = self.usual.iter().filter(deviates).count();
         let is_unlike = deviations * 2 > self.usual.len();
         (is_word || is_unlike).then(|| is_unlike || is_capitalized(code))

@@ -12,8 +12,7 @@ use super::shape::{is_full_name, most};
 /// `y`, `e` and `en` are absent, because they also join the parts of one name.
 const CONJUNCTIONS: &str = "& + / and und et with mit avec plus";
 /// Words in lower case that follow a first name in one person's name. They only spare questions.
-const PARTICLES: &str =
-    "de del della dei di da das do dos du van von vom ten ter te zu la le el al bin binti ben ibn";
+const PARTICLES: &str = "de del della dei di da das do dos du van von vom ten ter te zu la le el al bin binti ben ibn";
 const FAMILIES: &str = "family familie fam famille familia famiglia ehepaar eheleute";
 /// As in `Quill & Partner`.
 const COMPANIES: &str = "partner partners co sons sohne cie ltd gmbh inc";
@@ -23,8 +22,7 @@ pub fn may_be_party(name: &str) -> bool {
     let all = words(bare);
     let has = |list| all.iter().any(|word| is_listed(list, word));
     let mut inner = bare.split([' ', ',']).skip(1);
-    let has_conjunction =
-        inner.any(|word| is_listed(CONJUNCTIONS, word)) || joins_first_names(bare);
+    let has_conjunction = inner.any(|word| is_listed(CONJUNCTIONS, word)) || joins_first_names(bare);
     let is_joined = has_conjunction && !has(COMPANIES)
         || name.contains("(+")
         || bare.split(", ").filter(|part| is_full_name(part)).count() > 2;
@@ -33,8 +31,7 @@ pub fn may_be_party(name: &str) -> bool {
 
 /// As in `Anna och Per Lind`, in any language.
 fn joins_first_names(name: &str) -> bool {
-    let is_capitalized =
-        |word: &str| word.starts_with(char::is_uppercase) && word.chars().all(char::is_alphabetic);
+    let is_capitalized = |word: &str| word.starts_with(char::is_uppercase) && word.chars().all(char::is_alphabetic);
     match name.split_whitespace().collect::<Vec<_>>()[..] {
         [first, word, second, _, ..] => {
             is_capitalized(first)
@@ -70,16 +67,13 @@ pub struct Habits {
 
 impl Habits {
     pub fn of(names: &[String]) -> Self {
-        let numbers = names
-            .iter()
-            .filter_map(|name| Some(split_first_number(name)?.1));
+        let numbers = names.iter().filter_map(|name| Some(split_first_number(name)?.1));
         let bare: Vec<String> = names.iter().map(|name| Line::parse(name).name).collect();
         Self {
             ends_in_quantity: are_numbers_quantities(names),
             has_running_numbers: numbers.clone().count() * 2 > names.len()
                 && numbers.is_sorted_by(|one, next| one < next),
-            has_commas: most(&bare, |name| name.contains(", "))
-                && !bare.iter().all(|name| is_pair(name)),
+            has_commas: most(&bare, |name| name.contains(", ")) && !bare.iter().all(|name| is_pair(name)),
         }
     }
 

@@ -39,9 +39,7 @@ pub fn ask(
         ListKind::Tickets => TicketPattern::of(layout, key).odd_lines(),
         ListKind::Guests => GuestPattern::of(layout, columns, key).odd_lines(),
     };
-    let declined = odd
-        .iter()
-        .filter(|(_, doubt)| inquiry.answer(doubt) == Some(false));
+    let declined = odd.iter().filter(|(_, doubt)| inquiry.answer(doubt) == Some(false));
     let titles: Vec<u64> = declined.map(|(line, _)| *line).collect();
     let subheadings = Subheadings::find(sheet, layout, columns, &titles, keyless);
     let remark_columns = columns.with_remarks();
@@ -51,10 +49,7 @@ pub fn ask(
         doubts.extend(struck.map(|at| Doubt::new(FindingCode::StruckThrough, at, STRUCK)));
         let at = odd.binary_search_by_key(&row.line, |(line, _)| *line);
         doubts.extend(at.ok().map(|at| odd[at].1.clone()));
-        for &(at, is_remark) in remark_columns
-            .iter()
-            .filter(|(at, _)| !row.text(*at).is_empty())
-        {
+        for &(at, is_remark) in remark_columns.iter().filter(|(at, _)| !row.text(*at).is_empty()) {
             let text = tidy(row.text(at));
             if is_remark(&text) {
                 let remark = Doubt::new(FindingCode::StatusUnknown, at, &text);
@@ -65,9 +60,7 @@ pub fn ask(
         doubts
     })?;
     match kind {
-        ListKind::Tickets => {
-            repeats::ask_about_seats(inquiry, columns, outline, &subheadings, records)?
-        }
+        ListKind::Tickets => repeats::ask_about_seats(inquiry, columns, outline, &subheadings, records)?,
         ListKind::Guests => {
             inquiry.ask(records, |(row, _)| subheadings.group(row).cloned())?;
             repeats::ask_about_guests(inquiry, columns, records)?;
@@ -81,20 +74,14 @@ pub fn ask(
 /// Such rows cannot be imported, so the only answer is that they are void. Their status is the empty cell of the key's column.
 fn ask_about_keyless(inquiry: &mut Inquiry<'_>, columns: &Columns, key: usize, rows: &[Row<'_>]) {
     let is_void = |row: &Row<'_>| {
-        let mut statuses = columns
-            .iter()
-            .filter(|(_, it)| it.meaning.decides_validity());
+        let mut statuses = columns.iter().filter(|(_, it)| it.meaning.decides_validity());
         statuses.any(|(at, column)| {
             let value = status_key(row.text(at));
             let chosen = inquiry.choices.validity(at, &value);
             chosen.or_else(|| of_value(column.meaning, &value)) == Some(false)
         })
     };
-    let lines: Vec<u64> = rows
-        .iter()
-        .filter(|row| !is_void(row))
-        .map(|row| row.line)
-        .collect();
+    let lines: Vec<u64> = rows.iter().filter(|row| !is_void(row)).map(|row| row.line).collect();
     let code = match inquiry.choices.kind {
         ListKind::Tickets => FindingCode::CodeEmpty,
         ListKind::Guests => FindingCode::NameEmpty,

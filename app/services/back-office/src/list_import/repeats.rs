@@ -39,20 +39,15 @@ impl<'a> Seats<'a> {
         records: &[Record<'a>],
         group: impl Fn(Row<'a>) -> G,
     ) -> Self {
-        let [code, section, row_at, seat] =
-            [Code, Section, Row, Seat].map(|it| columns.position(it));
+        let [code, section, row_at, seat] = [Code, Section, Row, Seat].map(|it| columns.position(it));
         let text = |row: Row<'a>, at: Option<usize>| at.map_or("", |at| row.text(at));
-        let events = columns
-            .iter()
-            .filter(|(_, it)| it.meaning == Status && it.divides());
+        let events = columns.iter().filter(|(_, it)| it.meaning == Status && it.divides());
         let events: Vec<usize> = events.map(|(at, _)| at).collect();
         let mut seats = Vec::new();
         for (index, &(row, verdict)) in records.iter().enumerate() {
             let label = text(row, seat);
             let is_letter = label.len() == 1 && label != "-" && has_digit(text(row, row_at));
-            if verdict != Verdict::Valid
-                || !is_letter && !label.contains(|it| ('1'..='9').contains(&it))
-            {
+            if verdict != Verdict::Valid || !is_letter && !label.contains(|it| ('1'..='9').contains(&it)) {
                 continue;
             }
             let mut hasher = DefaultHasher::new();
@@ -80,9 +75,7 @@ impl<'a> Seats<'a> {
 
     fn count_differing<G: PartialEq>(&self, group: impl Fn(Row<'a>) -> G) -> usize {
         let pairs = self.pairs.iter();
-        pairs
-            .filter(|(one, other)| group(*one) != group(*other))
-            .count()
+        pairs.filter(|(one, other)| group(*one) != group(*other)).count()
     }
 
     /// The column that tells most of the rows with the same seat apart.
@@ -95,14 +88,8 @@ impl<'a> Seats<'a> {
         });
         let rated = candidates.filter_map(|(at, it)| {
             let count = self.count_differing(|row| row.text(at));
-            let groups =
-                (count * 2 > self.pairs.len()).then(|| few_groups(valid_rows(records), at))??;
-            Some((
-                self.pairs.len() - count,
-                !it.is_unexplained(),
-                groups.len(),
-                at,
-            ))
+            let groups = (count * 2 > self.pairs.len()).then(|| few_groups(valid_rows(records), at))??;
+            Some((self.pairs.len() - count, !it.is_unexplained(), groups.len(), at))
         });
         rated.min().map(|(.., at)| at)
     }
@@ -130,20 +117,11 @@ pub fn ask_about_seats(
     seats = Seats::find(columns, outline, records, |row| (event(row), group(row)));
     if let Some(at) = seats.separator(columns, records) {
         inquiry.ask(records, |(row, _)| {
-            Some(Doubt::new(
-                FindingCode::SeatsInGroups,
-                at,
-                &tidy(row.text(at)),
-            ))
+            Some(Doubt::new(FindingCode::SeatsInGroups, at, &tidy(row.text(at))))
         })?;
-        seats = Seats::find(columns, outline, records, |row| {
-            (event(row), group(row), row.text(at))
-        });
+        seats = Seats::find(columns, outline, records, |row| (event(row), group(row), row.text(at)));
     }
-    let lines = seats
-        .pairs
-        .iter()
-        .flat_map(|(one, other)| [one.line, other.line]);
+    let lines = seats.pairs.iter().flat_map(|(one, other)| [one.line, other.line]);
     let lines: BTreeSet<u64> = lines.collect();
     let is_shared = seats.rows >= (seats.rows - seats.pairs.len()) * SHARED_LABEL_ROWS;
     let count = if is_shared { usize::MAX } else { lines.len() };
@@ -158,18 +136,8 @@ pub fn ask_about_seats(
 }
 
 /// A guest who has replied twice is on two lines, possibly with different quantities.
-pub fn ask_about_guests(
-    inquiry: &mut Inquiry<'_>,
-    columns: &Columns,
-    records: &mut [Record<'_>],
-) -> Result<(), Fault> {
-    let person = |row: Row<'_>| {
-        joined(
-            columns,
-            row,
-            &[FirstName, MiddleName, LastName, Name, Email],
-        )
-    };
+pub fn ask_about_guests(inquiry: &mut Inquiry<'_>, columns: &Columns, records: &mut [Record<'_>]) -> Result<(), Fault> {
+    let person = |row: Row<'_>| joined(columns, row, &[FirstName, MiddleName, LastName, Name, Email]);
     let mut lines = BTreeMap::<_, Vec<u64>>::new();
     for row in valid_rows(records) {
         let text = person(row).to_lowercase();
@@ -191,8 +159,6 @@ pub fn ask_about_guests(
 }
 
 fn joined(columns: &Columns, row: Row<'_>, meanings: &[ColumnMeaning]) -> String {
-    let cells = meanings
-        .iter()
-        .filter_map(|it| Some(row.text(columns.position(*it)?)));
+    let cells = meanings.iter().filter_map(|it| Some(row.text(columns.position(*it)?)));
     tidy(&cells.collect::<Vec<_>>().join(" "))
 }

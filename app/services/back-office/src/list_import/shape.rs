@@ -26,17 +26,12 @@ pub fn have_alike_cells(one: Row<'_>, other: Row<'_>) -> bool {
 
 /// As in `Ada Quill` and `Urs von Bär`.
 pub fn is_full_name(text: &str) -> bool {
-    let capitals = text
-        .split(' ')
-        .filter(|word| word.starts_with(char::is_uppercase));
+    let capitals = text.split(' ').filter(|word| word.starts_with(char::is_uppercase));
     text.starts_with(char::is_alphabetic) && !text.contains('@') && capitals.count() > 1
 }
 
 /// The values of a column, the empty one included, if they divide the rows into a few groups: up to 3 of 5 rows, or 20 of 200.
-pub fn few_groups<'a>(
-    rows: impl Iterator<Item = Row<'a>>,
-    column: usize,
-) -> Option<BTreeSet<&'a str>> {
+pub fn few_groups<'a>(rows: impl Iterator<Item = Row<'a>>, column: usize) -> Option<BTreeSet<&'a str>> {
     let (mut values, mut count) = (BTreeSet::new(), 0);
     for row in rows {
         values.insert(row.text(column));

@@ -18,11 +18,7 @@ use super::unclear_columns::CODE_BYTES_MIN;
 const COVER_ROWS_MAX: usize = 3;
 
 /// The index of the sheet to read. If another one has a list too, `preview` gets a fault or a question.
-pub fn choose_sheet(
-    sheets: &[Sheet],
-    choices: &Choices,
-    preview: &mut ListPreview,
-) -> Result<usize, Fault> {
+pub fn choose_sheet(sheets: &[Sheet], choices: &Choices, preview: &mut ListPreview) -> Result<usize, Fault> {
     if let Some(number) = choices.sheet {
         let index = number.checked_sub(1).filter(|index| *index < sheets.len());
         return index.ok_or_else(|| fault(FindingCode::SheetUnknown, number));
@@ -35,11 +31,7 @@ pub fn choose_sheet(
         let is_headed = ratings[*at].1 == Evidence::Header;
         (
             ratings[*at],
-            if is_headed {
-                0
-            } else {
-                sheets[*at].rows().len()
-            },
+            if is_headed { 0 } else { sheets[*at].rows().len() },
             Reverse(*at),
         )
     });
@@ -48,8 +40,7 @@ pub fn choose_sheet(
     let (is_shown, evidence) = ratings[best];
     let listed = |least: Evidence| {
         let rated = sheets.iter().zip(&ratings);
-        let rivals =
-            rated.filter(|(_, it)| it.0 == is_shown && it.1 >= least.max(Evidence::Heading));
+        let rivals = rated.filter(|(_, it)| it.0 == is_shown && it.1 >= least.max(Evidence::Heading));
         let names: Vec<&str> = rivals.map(|(sheet, _)| &*sheet.name).collect();
         listing(FindingCode::SheetAmbiguous, &names).filter(|_| names.len() > 1)
     };
@@ -72,22 +63,15 @@ enum Evidence {
 
 fn rate_sheet(sheet: &Sheet, choices: &Choices) -> Evidence {
     let is_code = |cell: &str| {
-        let is_plain = cell
-            .bytes()
-            .all(|it| it.is_ascii_alphanumeric() || it == b'-');
+        let is_plain = cell.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'-');
         cell.len() >= CODE_BYTES_MIN && is_plain && has_digit(cell) && !has_date(cell)
     };
     let has_record = |row: &Row<'_>| match choices.kind {
-        ListKind::Tickets => {
-            row.filled().all(|cell| has_digit(cell) && !is_prose(cell)) || row.filled().any(is_code)
-        }
+        ListKind::Tickets => row.filled().all(|cell| has_digit(cell) && !is_prose(cell)) || row.filled().any(is_code),
         ListKind::Guests => row.filled().any(|cell| cell.contains('@')),
     };
     let head: Vec<Row<'_>> = sheet.head().collect();
-    let has_name = |row: &Row<'_>| {
-        row.filled()
-            .any(|cell| is_full_name(cell) && !has_digit(cell))
-    };
+    let has_name = |row: &Row<'_>| row.filled().any(|cell| is_full_name(cell) && !has_digit(cell));
     let has_records = most(&head, has_record)
         || choices.kind == ListKind::Guests && head.len() > COVER_ROWS_MAX && most(&head, has_name);
     let header = known_header(sheet, choices).filter(|(row, _)| row.body().next().is_some());
@@ -95,8 +79,7 @@ fn rate_sheet(sheet: &Sheet, choices: &Choices) -> Evidence {
         let first = header.body().next();
         choices.kind == ListKind::Tickets
             && first.is_some_and(|row| {
-                let is_key =
-                    |at: &usize| rate_header(choices.kind, [header.text(*at)].into_iter()).has_key;
+                let is_key = |at: &usize| rate_header(choices.kind, [header.text(*at)].into_iter()).has_key;
                 let code = (0..header.width).find(is_key).map_or("", |at| row.text(at));
                 has_digit(code) && !is_prose(code)
             })
@@ -107,10 +90,7 @@ fn rate_sheet(sheet: &Sheet, choices: &Choices) -> Evidence {
         choices.kind == ListKind::Guests && rating.sum > VAGUE && header.filled().all(is_known)
     };
     match header {
-        Some((row, rating))
-            if rating.has_key
-                && (rating.meanings > 1 || has_codes(row) || has_names(row, rating)) =>
-        {
+        Some((row, rating)) if rating.has_key && (rating.meanings > 1 || has_codes(row) || has_names(row, rating)) => {
             Evidence::Header
         }
         Some((_, rating)) if rating.meanings > 1 => Evidence::Content,

@@ -23,11 +23,7 @@ const JSON_TICKET_BYTES_MAX: usize = 64 << 10;
 const JSON_FIELDS_MAX: usize = 20 * IMPORTED_PER_EVENT_MAX;
 
 /// The sheet with the list, and whether the file is JSON.
-pub fn open(
-    file: &[u8],
-    choices: &Choices,
-    preview: &mut ListPreview,
-) -> Result<(Sheet, bool), Fault> {
+pub fn open(file: &[u8], choices: &Choices, preview: &mut ListPreview) -> Result<(Sheet, bool), Fault> {
     let source = Source::open(file).map_err(unreadable)?;
     let encoding = source.guessed_encoding().map(|guess| guess.0.to_owned());
     preview
@@ -57,9 +53,7 @@ pub fn open(
         return Ok((recipients, false));
     }
     match source.text() {
-        Some(text) if json.is_none() && is_free_form(text, &sheet, choices) => {
-            Ok((of_lines(text, &sheet), false))
-        }
+        Some(text) if json.is_none() && is_free_form(text, &sheet, choices) => Ok((of_lines(text, &sheet), false)),
         _ => Ok((sheet, json.is_some())),
     }
 }
@@ -123,14 +117,9 @@ fn of_json(text: &str) -> Result<Sheet, ReadError> {
     at_most("tickets", parts, IMPORTED_PER_EVENT_MAX)?;
     let commas = text.bytes().filter(|byte| *byte == b',').count();
     at_most("fields", commas, JSON_FIELDS_MAX)?;
-    let list: JsonList<'_> =
-        serde_json::from_str(text).map_err(|error| invalid(error.to_string()))?;
+    let list: JsonList<'_> = serde_json::from_str(text).map_err(|error| invalid(error.to_string()))?;
     let tickets = (1..).zip(&list.tickets).map(|(line, ticket): (u32, _)| {
-        at_most(
-            "bytes in one ticket",
-            ticket.get().len(),
-            JSON_TICKET_BYTES_MAX,
-        )?;
+        at_most("bytes in one ticket", ticket.get().len(), JSON_TICKET_BYTES_MAX)?;
         let fields = serde_json::from_str::<BTreeMap<String, String>>(ticket.get());
         Ok((
             line,
@@ -151,9 +140,7 @@ fn of_json(text: &str) -> Result<Sheet, ReadError> {
         let (line, fields) = ticket?;
         sheet.push(
             line,
-            names
-                .iter()
-                .map(|name| fields.get(name).map_or("", String::as_str)),
+            names.iter().map(|name| fields.get(name).map_or("", String::as_str)),
         );
     }
     Ok(sheet)

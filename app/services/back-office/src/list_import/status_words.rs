@@ -103,11 +103,7 @@ pub fn status_key(cell: &str) -> String {
 }
 
 fn limited(key: &str) -> String {
-    key.chars()
-        .take(STATUS_CHARS_MAX)
-        .collect::<String>()
-        .trim()
-        .to_owned()
+    key.chars().take(STATUS_CHARS_MAX).collect::<String>().trim().to_owned()
 }
 
 /// As [`status_key`], but different dates and amounts have different keys.
@@ -130,9 +126,8 @@ pub fn is_sale(key: &str) -> bool {
 
 /// As in `can't come`.
 pub fn has_negation(text: &str) -> bool {
-    let is_negation = |word: &String| {
-        VOCABULARY.get(&**word) == Some(&Word::Negation) && word != "be" || word == "cannot"
-    };
+    let is_negation =
+        |word: &String| VOCABULARY.get(&**word) == Some(&Word::Negation) && word != "be" || word == "cannot";
     text.contains("n't") || text.contains("n’t") || words(text).iter().any(is_negation)
 }
 
@@ -143,20 +138,18 @@ pub fn mentions_cancellation(key: &str) -> bool {
 /// Whether a text is a void status and nothing else: `Waiting list`, but not `Waiting for Godot`.
 pub fn is_void_phrase(text: &str) -> bool {
     let words = words(text);
-    words.iter().all(|word| VOCABULARY.contains_key(&**word))
-        && is_valid(&words.join(" ")) == Some(false)
+    words.iter().all(|word| VOCABULARY.contains_key(&**word)) && is_valid(&words.join(" ")) == Some(false)
 }
 
 /// Whether free text, such as `Ada Quill (not paid)`, has a void status in it.
 pub fn suggests_void(text: &str) -> bool {
     words(text).iter().any(|word| is_cancellation(word))
-        || text
-            .split(['(', ')', ',', ';', ':', '-', '–'])
-            .any(is_void_phrase)
+        || text.split(['(', ')', ',', ';', ':', '-', '–']).any(is_void_phrase)
 }
 
 pub fn yes_or_no(key: &str) -> Option<bool> {
-    const YES: &str = "yes y true t 1 x ✓ ✔ ☑ ✅ vero ja j wahr oui vrai si verdadero waar sim tak ano igen kylla evet да はい 是";
+    const YES: &str =
+        "yes y true t 1 x ✓ ✔ ☑ ✅ vero ja j wahr oui vrai si verdadero waar sim tak ano igen kylla evet да はい 是";
     const NO: &str = "no n false f 0 ✗ ✘ ☐ ❌ none nein falsch non faux falso nee onwaar nej nei nao nie ne nem ei hayır нет いいえ 否";
     let is_in = |list| is_listed(list, key);
     (is_in(YES) || is_in(NO)).then(|| is_in(YES))
@@ -164,10 +157,7 @@ pub fn yes_or_no(key: &str) -> Option<bool> {
 
 /// Whether a status in words is valid. It is so only if all of its words are known.
 pub fn is_valid(key: &str) -> Option<bool> {
-    let kinds: Vec<_> = key
-        .split(' ')
-        .map(|word| VOCABULARY.get(word).copied())
-        .collect();
+    let kinds: Vec<_> = key.split(' ').map(|word| VOCABULARY.get(word).copied()).collect();
     let has = |kind| kinds.contains(&Some(kind));
     let is_known = !kinds.contains(&None);
     let found = [Word::Cancelled, Word::Void, Word::Valid, Word::Usage].map(has);

@@ -42,13 +42,7 @@ struct Candidate {
 
 impl Subheadings {
     /// `declined` are the lines of rows that the caller has called void because they are titles. All lines are in order.
-    pub fn find(
-        sheet: &Sheet,
-        layout: &Layout<'_>,
-        columns: &Columns,
-        declined: &[u64],
-        keyless: &[Row<'_>],
-    ) -> Self {
+    pub fn find(sheet: &Sheet, layout: &Layout<'_>, columns: &Columns, declined: &[u64], keyless: &[Row<'_>]) -> Self {
         let (key, mut found) = (columns.key().unwrap_or(0), Self::default());
         let (mut event, mut void, mut group) = (None::<String>, None::<String>, None::<Candidate>);
         let (mut groups, mut titles) = (Vec::new(), BTreeSet::new());
@@ -69,8 +63,7 @@ impl Subheadings {
                 group.iter_mut().for_each(|it| it.is_above_header = true);
             } else if row.filled().len() <= SUBHEADING_CELLS_MAX {
                 let text = tidy(&row.filled().collect::<Vec<_>>().join(", "));
-                let is_in_void =
-                    !found.voids.is_empty() && !void.as_deref().is_some_and(suggests_void);
+                let is_in_void = !found.voids.is_empty() && !void.as_deref().is_some_and(suggests_void);
                 if !is_declined && (has_date(&text) || is_fixture(&text)) {
                     event = Some(text.clone());
                 }
@@ -79,12 +72,9 @@ impl Subheadings {
                 }
                 // Printed reports repeat their titles on each page.
                 let is_title = layout.header.is_some_and(|header| row.line < header.line);
-                let is_repeated = titles.contains(&text)
-                    && groups.first().is_none_or(|(_, first)| first.text != text);
+                let is_repeated = titles.contains(&text) && groups.first().is_none_or(|(_, first)| first.text != text);
                 titles.extend(is_title.then(|| text.clone()));
-                let is_keyless = keyless
-                    .binary_search_by_key(&row.line, |it| it.line)
-                    .is_ok();
+                let is_keyless = keyless.binary_search_by_key(&row.line, |it| it.line).is_ok();
                 if !(is_repeated || is_keyless || is_page_number(&text) || is_total_row(&row)) {
                     group = Some(Candidate {
                         text,
@@ -94,11 +84,7 @@ impl Subheadings {
                 }
             }
         }
-        if found
-            .events
-            .windows(2)
-            .all(|pair| pair[0].1.value == pair[1].1.value)
-        {
+        if found.events.windows(2).all(|pair| pair[0].1.value == pair[1].1.value) {
             found.events.clear();
         }
         if found.events.is_empty() {
@@ -107,12 +93,7 @@ impl Subheadings {
         found
     }
 
-    fn add_groups(
-        &mut self,
-        mut groups: Vec<(Row<'_>, Candidate)>,
-        layout: &Layout<'_>,
-        columns: &Columns,
-    ) {
+    fn add_groups(&mut self, mut groups: Vec<(Row<'_>, Candidate)>, layout: &Layout<'_>, columns: &Columns) {
         let end = self.voids.first().map_or(u64::MAX, |(line, _)| *line);
         groups.retain(|(row, _)| row.line < end);
         // The list's title is a subheading only if each table on the sheet has one.
@@ -127,20 +108,11 @@ impl Subheadings {
             return;
         }
         let key = columns.key().unwrap_or(0);
-        let described =
-            [ColumnMeaning::Section, ColumnMeaning::TicketType].map(|it| columns.position(it));
-        for (
-            row,
-            Candidate {
-                text, is_declined, ..
-            },
-        ) in &groups
-        {
+        let described = [ColumnMeaning::Section, ColumnMeaning::TicketType].map(|it| columns.position(it));
+        for (row, Candidate { text, is_declined, .. }) in &groups {
             let is_in_row = |at: &usize| words(row.text(*at)) == words(text);
             let is_known = names_audience(text) || described.iter().flatten().any(is_in_row);
-            let mut doubt = subheading(key, text)
-                .blocking_if(false)
-                .among(texts.len(), FAMILY);
+            let mut doubt = subheading(key, text).blocking_if(false).among(texts.len(), FAMILY);
             if *is_declined {
                 doubt.prefix("below");
             }

@@ -93,13 +93,9 @@ fn remove_titles<'a>(
     };
     let mut removed = remove_rows_without_code(&mut layout.rows, code, is_json);
     let lines = removed.iter().map(|row| row.line);
-    preview
-        .notes
-        .extend(listing(FindingCode::LinesWithoutCode, lines));
+    preview.notes.extend(listing(FindingCode::LinesWithoutCode, lines));
     let last = layout.rows.last().map_or(0, |row| row.line);
-    removed.retain(|row| {
-        is_ticket(*row, columns) || row.line > last && announces_more(*row, layout.rows.len())
-    });
+    removed.retain(|row| is_ticket(*row, columns) || row.line > last && announces_more(*row, layout.rows.len()));
     removed
 }
 
@@ -132,13 +128,7 @@ impl<'a> Table<'a> {
         let keyless = remove_titles(&mut layout, &columns, is_json, preview);
         preview.faults.extend(layout.check_titles(sheet, choices));
         // Also without a column of codes, so that the preview asks all of its questions at once.
-        let verdicts = validity::judge(
-            &mut preview.columns,
-            &columns,
-            &layout.rows,
-            choices,
-            is_json,
-        )?;
+        let verdicts = validity::judge(&mut preview.columns, &columns, &layout.rows, choices, is_json)?;
         preview.notes.extend(assumption?);
         let mut records: Vec<_> = layout.rows.iter().copied().zip(verdicts).collect();
         let outline = if is_json {
@@ -153,23 +143,12 @@ impl<'a> Table<'a> {
                 choices,
                 doubtful: &mut doubtful,
             };
-            questions::ask(
-                &mut inquiry,
-                sheet,
-                &layout,
-                &columns,
-                &outline,
-                &mut records,
-                &keyless,
-            )?;
+            questions::ask(&mut inquiry, sheet, &layout, &columns, &outline, &mut records, &keyless)?;
         }
         preview.notes.extend(validity::notes(&preview.columns));
-        preview
-            .notes
-            .extend(listing(FindingCode::LinesSkipped, layout.skipped));
+        preview.notes.extend(listing(FindingCode::LinesSkipped, layout.skipped));
         let numbered = || preview.columns.iter().enumerate();
-        let unused = numbered()
-            .filter(|(_, it)| it.meaning == ColumnMeaning::Ignore && !it.examples.is_empty());
+        let unused = numbered().filter(|(_, it)| it.meaning == ColumnMeaning::Ignore && !it.examples.is_empty());
         preview.notes.extend(listing(
             FindingCode::ColumnsSkipped,
             unused.map(|(at, it)| title(at, it)),
@@ -200,25 +179,17 @@ impl<'a> Table<'a> {
 
     /// Empty if no column has that meaning.
     pub fn cell(&self, row: Row<'_>, meaning: ColumnMeaning) -> Result<String, Fault> {
-        let cell = self
-            .positions
-            .get(&meaning)
-            .map_or(Ok(""), |at| row.exact(*at));
+        let cell = self.positions.get(&meaning).map_or(Ok(""), |at| row.exact(*at));
         cell.map(tidy).map_err(unreadable)
     }
 
     /// Beside one part of a name, `Name`, `Nom` and `Nombre` are the other part, unless they contain it.
     pub fn name(&self, row: Row<'_>) -> Result<String, Fault> {
         use ColumnMeaning::{FirstName, LastName, MiddleName, Name};
-        let [name, first, middle, last] =
-            [Name, FirstName, MiddleName, LastName].map(|part| self.cell(row, part));
+        let [name, first, middle, last] = [Name, FirstName, MiddleName, LastName].map(|part| self.cell(row, part));
         let (name, first, middle, last) = (name?, first?, middle?, last?);
-        let contains = |part: &str| {
-            name != part
-                && part
-                    .split(' ')
-                    .all(|word| name.split([' ', ',']).any(|it| it == word))
-        };
+        let contains =
+            |part: &str| name != part && part.split(' ').all(|word| name.split([' ', ',']).any(|it| it == word));
         let parts = match [FirstName, LastName].map(|part| self.positions.contains_key(&part)) {
             _ if name.is_empty() => [first, middle, last],
             [true, false] if !contains(&first) => [first, middle, name],

@@ -152,8 +152,7 @@ const WORDS: &[(Term, &str)] = &[
 /// Some shops sell the ticket types of one event as products, and others whole events.
 pub const PRODUCT_WORDS: &str = "product produkt produit producto prodotto item artikel";
 /// Words for a part of the audience.
-pub const GROUP_WORDS: &str =
-    "table tisch mesa tafel tavolo group gruppe groupe grupo groep gruppo bus";
+pub const GROUP_WORDS: &str = "table tisch mesa tafel tavolo group gruppe groupe grupo groep gruppo bus";
 /// Subjects of columns that neither make a row void nor count guests. They only spare questions, so none has to be here.
 const DETAIL_WORDS: &str = "channel kanal canal canale kanaal method methode mode moyen forma modalita provider source seller agent \
     verkaufsstelle gate entrance eingang door puerta porte ingang varco gender geschlecht age alter birth meal menu diet dietary essen \
@@ -170,8 +169,7 @@ static TERMS: LazyLock<BTreeMap<&str, Term>> = LazyLock::new(|| {
 /// Whether a heading has one of [`DETAIL_WORDS`] or [`GROUP_WORDS`], also at the end of a compound.
 pub fn names_detail(heading: &str) -> bool {
     let known = || DETAIL_WORDS.split(' ').chain(GROUP_WORDS.split(' '));
-    let is_known =
-        |word: &String| known().any(|it| word == it || it.len() > 4 && word.ends_with(it));
+    let is_known = |word: &String| known().any(|it| word == it || it.len() > 4 && word.ends_with(it));
     column_words(heading).iter().any(is_known)
 }
 
@@ -187,16 +185,10 @@ impl Terms {
         if heading.eq_ignore_ascii_case("data") {
             return Self(vec![Term::Date]);
         }
-        let heading = clean(heading)
-            .replace('#', " number ")
-            .replace("+1", " plus ");
+        let heading = clean(heading).replace('#', " number ").replace("+1", " plus ");
         // Brackets have hints, as in `Paid (yes/no)`, unless they name the subject, as in `Name (buyer)`.
         let (main, hint) = heading.split_once(['(', '[']).unwrap_or((&heading, ""));
-        let terms = |text| {
-            column_words(text)
-                .into_iter()
-                .flat_map(|word| of_word(&word))
-        };
+        let terms = |text| column_words(text).into_iter().flat_map(|word| of_word(&word));
         let is_subject = |term: &Term| {
             matches!(
                 term,
@@ -220,10 +212,7 @@ impl Terms {
 
     /// Whether the column can tell the events or dates of a season's export apart.
     pub fn names_event(&self) -> bool {
-        self.is(
-            Term::Event,
-            &[Term::Name, Term::Label, Term::Date, Term::Id],
-        ) || self.is_bare_date()
+        self.is(Term::Event, &[Term::Name, Term::Label, Term::Date, Term::Id]) || self.is_bare_date()
     }
 
     /// Whether only the cells can tell what the column is about.

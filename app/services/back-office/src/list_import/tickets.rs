@@ -85,10 +85,7 @@ fn tickets(table: &mut Table<'_>, records: &[Record<'_>]) -> Result<Vec<ListedTi
     table.note(FindingCode::SeveralPerCode, groups);
     table.note(FindingCode::ZerosLost, with_lost_zeros(&tickets));
     let codes = tickets.iter().map(|ticket| &ticket.details.code);
-    table.note(
-        FindingCode::CodesGrouped,
-        codes.filter(|code| is_grouped(code)),
-    );
+    table.note(FindingCode::CodesGrouped, codes.filter(|code| is_grouped(code)));
     Ok(tickets)
 }
 
@@ -139,9 +136,7 @@ fn seat(row: &str, seat: &str) -> String {
 /// As in `1.23457E+15`.
 pub(super) fn is_shortened(code: &str) -> bool {
     let parts = code.split_once("E+").or(code.split_once("e+"));
-    parts.is_some_and(|(number, exponent)| {
-        number.replace(',', ".").parse::<f64>().is_ok() && is_digits(exponent)
-    })
+    parts.is_some_and(|(number, exponent)| number.replace(',', ".").parse::<f64>().is_ok() && is_digits(exponent))
 }
 
 /// As in `7,000,101`. Spaces do no harm, because scanners ignore them.
@@ -155,7 +150,5 @@ fn with_lost_zeros(tickets: &[ListedTicket]) -> Vec<&str> {
     let codes = || tickets.iter().map(|ticket| ticket.details.code.as_str());
     let longest = codes().map(str::len).max().unwrap_or(0);
     let are_numbers = codes().all(is_digits);
-    codes()
-        .filter(|code| are_numbers && code.len() < longest)
-        .collect()
+    codes().filter(|code| are_numbers && code.len() < longest).collect()
 }

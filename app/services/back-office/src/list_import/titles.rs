@@ -24,33 +24,23 @@ pub const TITLE_WORDS: &str = "premiere opening night gala concert matinee press
 pub fn names_group(text: &str) -> bool {
     let words = words(text);
     let is_label = |word: &String| has_digit(word) || word.len() == 1;
-    let stem = |word: &str| {
-        word.trim_end_matches(|it: char| it.is_ascii_digit())
-            .to_owned()
-    };
+    let stem = |word: &str| word.trim_end_matches(|it: char| it.is_ascii_digit()).to_owned();
     match &words[..] {
         [first, ..] if is_listed(GROUP_WORDS, &stem(first)) => true,
         [_, last] if is_listed("table tisch", last) => true,
-        [first, label] => {
-            SeatColumn::of(first).is_some() && is_label(label) && !text.ends_with('.')
-        }
+        [first, label] => SeatColumn::of(first).is_some() && is_label(label) && !text.ends_with('.'),
         _ => false,
     }
 }
 
 /// Whether a subheading only says who the people below it are or where they sit, or is a letter of the alphabet.
 pub fn names_audience(text: &str) -> bool {
-    let is_known =
-        |word: &String| is_listed(TITLE_WORDS, word) || word.len() == 1 && !has_digit(word);
+    let is_known = |word: &String| is_listed(TITLE_WORDS, word) || word.len() == 1 && !has_digit(word);
     names_group(text) || words(text).iter().all(is_known)
 }
 
 /// Removes the rows without a code, also subheadings and footers whose text is in the column of the codes.
-pub fn remove_rows_without_code<'a>(
-    rows: &mut Vec<Row<'a>>,
-    column: usize,
-    is_json: bool,
-) -> Vec<Row<'a>> {
+pub fn remove_rows_without_code<'a>(rows: &mut Vec<Row<'a>>, column: usize, is_json: bool) -> Vec<Row<'a>> {
     let form = CodeForm::of(rows, column);
     let is_sentence = |row: &Row<'_>| {
         let (text, cells) = (row.text(column), row.filled().len());
@@ -58,16 +48,14 @@ pub fn remove_rows_without_code<'a>(
     };
     let skips_sentences = !is_json && !most(rows, is_sentence);
     // In a list with one column, a word can be a code as well.
-    let has_details = !most(rows, |row| is_lone(*row) && has_digit(row.text(column)))
-        && rows.iter().any(|row| !is_lone(*row));
+    let has_details =
+        !most(rows, |row| is_lone(*row) && has_digit(row.text(column))) && rows.iter().any(|row| !is_lone(*row));
     let is_title = |row: &Row<'_>| {
         let text = row.text(column);
         !is_json && is_lone(*row) && form.is_word(text) && (has_details || is_guest_heading(text))
     };
     let lacks_code = |row: &mut Row<'_>| {
-        !tidy(row.text(column)).contains(char::is_alphanumeric)
-            || skips_sentences && is_sentence(row)
-            || is_title(row)
+        !tidy(row.text(column)).contains(char::is_alphanumeric) || skips_sentences && is_sentence(row) || is_title(row)
     };
     rows.extract_if(.., lacks_code).collect()
 }
@@ -75,10 +63,7 @@ pub fn remove_rows_without_code<'a>(
 /// Whether a footer says that the list goes on, as `Page 1 of 3` does, or `1 to 10 of 27` below 10 `rows`.
 pub fn announces_more(row: Row<'_>, rows: usize) -> bool {
     let text = row.filled().next().unwrap_or_default();
-    let numbers: Vec<usize> = words(text)
-        .iter()
-        .filter_map(|word| word.parse().ok())
-        .collect();
+    let numbers: Vec<usize> = words(text).iter().filter_map(|word| word.parse().ok()).collect();
     let has_more = match numbers[..] {
         [1, pages] => pages > 1,
         [1, shown, all] => shown == rows && all > shown,
@@ -94,9 +79,7 @@ pub fn is_ticket(row: Row<'_>, columns: &Columns) -> bool {
     match row.filled().len() {
         1 => is_holder(cell(Name)),
         2 => is_holder(cell(Name)) || [FirstName, LastName].iter().all(|it| !cell(*it).is_empty()),
-        _ => [Name, FirstName, LastName, Seat]
-            .iter()
-            .any(|it| !cell(*it).is_empty()),
+        _ => [Name, FirstName, LastName, Seat].iter().any(|it| !cell(*it).is_empty()),
     }
 }
 
@@ -123,19 +106,13 @@ pub fn skip_guest_headings<'a>(layout: &mut Layout<'a>, columns: &Columns) -> Ve
     let is_heading = |row: &mut Row<'a>| {
         let mut cells = person.iter().flatten().map(|at| tidy(row.text(*at)));
         let Some(text) = cells.find(|cell| !cell.is_empty()) else {
-            let has_text = row
-                .filled()
-                .any(|cell| cell.starts_with(char::is_alphabetic));
+            let has_text = row.filled().any(|cell| cell.starts_with(char::is_alphabetic));
             nameless.extend((has_text && !is_lone(*row)).then_some(*row));
             return true;
         };
         // As in `Exported on 2 Nov 2026`.
-        let is_footer = || {
-            footer == Some(row.line)
-                && !text.contains('@')
-                && has_date(&text)
-                && status_key(&text) == DATE
-        };
+        let is_footer =
+            || footer == Some(row.line) && !text.contains('@') && has_date(&text) && status_key(&text) == DATE;
         if is_lone(*row) {
             is_guest_heading(&text) || is_footer()
         } else {

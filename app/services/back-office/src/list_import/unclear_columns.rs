@@ -44,11 +44,7 @@ struct Rows<'a> {
 /// A question's code, and whether it is a fault.
 type Unclear = (FindingCode, bool);
 
-pub fn ask(
-    inquiry: &mut Inquiry<'_>,
-    columns: &Columns,
-    records: &mut [Record<'_>],
-) -> Result<(), Fault> {
+pub fn ask(inquiry: &mut Inquiry<'_>, columns: &Columns, records: &mut [Record<'_>]) -> Result<(), Fault> {
     ask_about_ticket_types(inquiry, columns, records)?;
     ask_about_products(inquiry, columns, records)?;
     ask_about_notes(inquiry, columns, records)?;
@@ -56,10 +52,7 @@ pub fn ask(
         columns,
         rows: valid_rows(records).collect(),
     };
-    for (at, column) in columns
-        .iter()
-        .filter(|(_, it)| !it.is_chosen && !it.sample.is_empty())
-    {
+    for (at, column) in columns.iter().filter(|(_, it)| !it.is_chosen && !it.sample.is_empty()) {
         let view = &mut inquiry.preview.columns[at];
         let unclear = match (column.meaning, inquiry.choices.kind) {
             (Code, _) => (list.has_other_codes(column) || list.has_further_codes(at, column))
@@ -68,9 +61,7 @@ pub fn ask(
                 .has_other_names(column)
                 .then_some((FindingCode::NameAssumed, false)),
             // The rows of a merged number may share its tickets.
-            (Quantity | Companions, ListKind::Guests)
-                if list.rows.iter().any(|row| row.is_merged(at)) =>
-            {
+            (Quantity | Companions, ListKind::Guests) if list.rows.iter().any(|row| row.is_merged(at)) => {
                 Some((FindingCode::QuantityUnclear, true))
             }
             (Quantity, ListKind::Guests) => list.may_leave_out_guest(at, column),
@@ -78,9 +69,7 @@ pub fn ask(
                 .has_several_per_code(at)
                 .then_some((FindingCode::QuantityUnclear, false)),
             (Ignore, _) if !view.statuses.is_empty() => None,
-            (Ignore, ListKind::Guests) => list
-                .may_add_guests(at, column)
-                .or_else(|| list.divides(at, column)),
+            (Ignore, ListKind::Guests) => list.may_add_guests(at, column).or_else(|| list.divides(at, column)),
             (Ignore, ListKind::Tickets) => list
                 .may_admit_several(at, column)
                 .or_else(|| list.marks_some(at, column))
@@ -120,9 +109,7 @@ fn ask_about_ticket_types(
         return Ok(());
     };
     let types = columns.get(at).sample.iter();
-    let dated: BTreeMap<_, _> = types
-        .filter_map(|text| Some((text, event_key(text)?)))
-        .collect();
+    let dated: BTreeMap<_, _> = types.filter_map(|text| Some((text, event_key(text)?))).collect();
     if dated.values().collect::<BTreeSet<_>>().len() < 2 {
         return Ok(());
     }
@@ -136,11 +123,7 @@ fn ask_about_ticket_types(
 }
 
 /// Products are taken for ticket types if another column names the event, or if no two have the same price.
-fn ask_about_products(
-    inquiry: &mut Inquiry<'_>,
-    columns: &Columns,
-    records: &mut [Record<'_>],
-) -> Result<(), Fault> {
+fn ask_about_products(inquiry: &mut Inquiry<'_>, columns: &Columns, records: &mut [Record<'_>]) -> Result<(), Fault> {
     let find = |test: fn(&Column) -> bool| columns.iter().position(|(_, it)| test(it));
     let is_open = |at: &usize| inquiry.preview.columns[*at].statuses.is_empty();
     let Some(at) = find(Column::has_products).filter(is_open) else {
@@ -149,8 +132,7 @@ fn ask_about_products(
     let has_event = find(|it| it.terms.has(Term::Event) && it.terms.names_event()).is_some();
     let has_own_prices = find(Column::is_price).is_some_and(|price| {
         let mut products = BTreeMap::new();
-        valid_rows(records)
-            .all(|row| *products.entry(row.text(price)).or_insert(row.text(at)) == row.text(at))
+        valid_rows(records).all(|row| *products.entry(row.text(price)).or_insert(row.text(at)) == row.text(at))
     });
     let products = few_groups(valid_rows(records), at).filter(|_| !has_event && !has_own_prices);
     let Some(products) = products else {
@@ -164,26 +146,15 @@ fn ask_about_products(
 }
 
 /// A note with a negation may be a cancellation. So may one that several tickets share, and any note of a guest, unless it is known.
-fn ask_about_notes(
-    inquiry: &mut Inquiry<'_>,
-    columns: &Columns,
-    records: &mut [Record<'_>],
-) -> Result<(), Fault> {
+fn ask_about_notes(inquiry: &mut Inquiry<'_>, columns: &Columns, records: &mut [Record<'_>]) -> Result<(), Fault> {
     for (at, _) in columns.iter().filter(|(_, it)| it.has_notes()) {
-        let groups = few_groups(valid_rows(records), at)
-            .filter(|_| inquiry.choices.kind == ListKind::Tickets);
-        let recurs = |note: &&str| {
-            valid_rows(records)
-                .filter(|row| row.text(at) == *note)
-                .nth(1)
-                .is_some()
-        };
+        let groups = few_groups(valid_rows(records), at).filter(|_| inquiry.choices.kind == ListKind::Tickets);
+        let recurs = |note: &&str| valid_rows(records).filter(|row| row.text(at) == *note).nth(1).is_some();
         let shared = groups.into_iter().flatten().filter(recurs).map(tidy);
         let shared = shared.filter(|note| !note.is_empty() && !names_detail(note));
         let is_of_guests = inquiry.choices.kind == ListKind::Guests;
         let sample = columns.get(at).sample.iter();
-        let unclear =
-            sample.filter(|note| has_negation(note) || is_of_guests && !is_harmless(note));
+        let unclear = sample.filter(|note| has_negation(note) || is_of_guests && !is_harmless(note));
         let mut notes: BTreeSet<String> = shared.chain(unclear.cloned()).collect();
         let listed = &inquiry.preview.columns[at].statuses;
         notes.retain(|note| listed.iter().all(|status| status.value != exact_key(note)));
@@ -191,11 +162,7 @@ fn ask_about_notes(
             continue;
         }
         inquiry.ask(records, |(row, _)| {
-            let doubt = Doubt::new(
-                FindingCode::StatusUnknown,
-                at,
-                notes.get(&tidy(row.text(at)))?,
-            );
+            let doubt = Doubt::new(FindingCode::StatusUnknown, at, notes.get(&tidy(row.text(at)))?);
             Some(doubt.blocking_if(false).among(notes.len(), "notes"))
         })?;
     }
@@ -222,8 +189,7 @@ impl Rows<'_> {
         let has = |test: fn(&Column) -> bool| self.columns.iter().any(|(_, it)| test(it));
         let is_in_address = column.terms.has(Term::State) && has(|it| it.terms.has(Term::Address));
         // A guest's title is `Dr`, and `Invited by` names a colleague.
-        let is_personal = self.columns.position(Code).is_none()
-            && column.terms.has_any(&[Term::Label, Term::Reason]);
+        let is_personal = self.columns.position(Code).is_none() && column.terms.has_any(&[Term::Label, Term::Reason]);
         if !column.is_unexplained()
             || column.mostly(|cell| is_timestamp(cell) || names_group(cell))
             || is_in_address
@@ -239,8 +205,8 @@ impl Rows<'_> {
                 .is_some_and(|other| self.follows_from(at, other))
         });
         // A question of the event's order form.
-        let is_from_form = column.heading.ends_with('?')
-            && has(|it| it.terms.has(Term::Event) && it.terms.names_event());
+        let is_from_form =
+            column.heading.ends_with('?') && has(|it| it.terms.has(Term::Event) && it.terms.names_event());
         // Beside the event's date, it can only be a status, of which most tickets have the same.
         let is_skewed = || {
             values
@@ -251,15 +217,14 @@ impl Rows<'_> {
             && !column
                 .terms
                 .has_any(&[Term::Event, Term::Void, Term::Doubtful, Term::Status])
-            && (has(|it| it.meaning == Status && it.rating > 0)
-                || values.len() > 2 && !is_skewed());
+            && (has(|it| it.meaning == Status && it.rating > 0) || values.len() > 2 && !is_skewed());
         // In a short list, the numbers of orders make a few groups as well.
         let has_orders = values.len() > ORDER_ROWS_MAX
             && self.rows.len() <= values.len() * ORDER_ROWS_MAX
             && !column.terms.has(Term::Event)
-            && values.iter().all(|it| {
-                it.chars().all(char::is_alphanumeric) && it.matches(char::is_numeric).count() > 3
-            });
+            && values
+                .iter()
+                .all(|it| it.chars().all(char::is_alphanumeric) && it.matches(char::is_numeric).count() > 3);
         (distinct.len() > 1 && !is_implied && !is_harmless && !has_orders)
             .then_some((FindingCode::ColumnUnclear, false))
     }
@@ -280,16 +245,13 @@ impl Rows<'_> {
     fn follows_from(&self, at: usize, other: usize) -> bool {
         let mut values = BTreeMap::new();
         let mut pairs = self.cells(other).zip(self.cells(at));
-        pairs.all(|(key, value)| *values.entry(key).or_insert(value) == value)
-            && values.len() * 3 <= self.rows.len()
+        pairs.all(|(key, value)| *values.entry(key).or_insert(value) == value) && values.len() * 3 <= self.rows.len()
     }
 
     /// Whether the codes were assumed, and an unused column could have them as well.
     fn has_other_codes(&self, codes: &Column) -> bool {
         let has_codes = |(at, it): (usize, &Column)| {
-            let is_code = |cell: &str| {
-                cell.len() >= CODE_BYTES_MIN && !cell.contains([' ', '@', '.', ':', '/', '+'])
-            };
+            let is_code = |cell: &str| cell.len() >= CODE_BYTES_MIN && !cell.contains([' ', '@', '.', ':', '/', '+']);
             let mut seen = BTreeSet::new();
             it.meaning == Ignore
                 && !it.is_chosen
@@ -297,9 +259,7 @@ impl Rows<'_> {
                 && it.sample.len() > 1
                 && it.mostly(has_digit)
                 && (it.is_unexplained() || it.terms.has_any(&[Term::CheckIn, Term::Barcode]))
-                && self
-                    .cells(at)
-                    .all(|cell| is_code(cell) && seen.insert(cell))
+                && self.cells(at).all(|cell| is_code(cell) && seen.insert(cell))
         };
         codes.rating < CODE_CERTAIN && self.columns.iter().any(has_codes)
     }
@@ -351,14 +311,12 @@ impl Rows<'_> {
     fn has_several_per_code(&self, at: usize) -> bool {
         let size = |row: &Row<'_>| count(row.text(at)).unwrap_or(1) as usize;
         let has_orders = |(other, _): (usize, &Column)| {
-            let mut orders = self.rows.chunk_by(|one, next| {
-                one.text(other) == next.text(other) && size(one) == size(next)
-            });
+            let mut orders = self
+                .rows
+                .chunk_by(|one, next| one.text(other) == next.text(other) && size(one) == size(next));
             other != at
-                && orders.all(|rows| {
-                    size(&rows[0]) == 1
-                        || size(&rows[0]) == rows.len() && !rows[0].text(other).is_empty()
-                })
+                && orders
+                    .all(|rows| size(&rows[0]) == 1 || size(&rows[0]) == rows.len() && !rows[0].text(other).is_empty())
         };
         self.rows.iter().any(|row| size(row) > 1) && !self.columns.iter().any(has_orders)
     }
@@ -372,9 +330,7 @@ impl Rows<'_> {
         let has_groups = orders.any(|rows| !rows.len().is_multiple_of(rows[0].max(1) as usize));
         let is_unclear = has_groups
             && (column.is_unexplained() || column.terms.has(Term::Holder))
-            && !column
-                .terms
-                .has_any(&[Term::Number, Term::Id, Term::Code, Term::Event])
+            && !column.terms.has_any(&[Term::Number, Term::Id, Term::Code, Term::Event])
             && self.columns.position(Quantity).is_none();
         is_unclear.then_some((FindingCode::QuantityUnclear, false))
     }
@@ -383,8 +339,7 @@ impl Rows<'_> {
     fn may_add_guests(&self, at: usize, column: &Column) -> Option<Unclear> {
         let key = self.columns.key()?;
         let is_person = |it: &Column| {
-            it.terms.has_any(&[Term::Holder, Term::Companion])
-                || it.terms.is(Term::Name, &[Term::Number])
+            it.terms.has_any(&[Term::Holder, Term::Companion]) || it.terms.is(Term::Name, &[Term::Number])
         };
         if self.rows.len() < 2 || column.is_detail() {
             return None;
@@ -413,15 +368,13 @@ impl Rows<'_> {
             self.names_others(at, key).then_some(true)?
         } else if is_counted {
             return None;
-        } else if is_person(column) && column.mostly(|cell| yes_or_no(&status_key(cell)).is_some())
-        {
+        } else if is_person(column) && column.mostly(|cell| yes_or_no(&status_key(cell)).is_some()) {
             true
         } else if !self.names_others(at, key) {
             return None;
         } else if column.mostly(is_full_name) && (is_person(column) || column.heading.is_empty()) {
             is_person(column) && has_blanks
-        } else if (is_person(column) || column.is_unexplained()) && self.has_people(at, column, key)
-        {
+        } else if (is_person(column) || column.is_unexplained()) && self.has_people(at, column, key) {
             false
         } else {
             return None;
@@ -438,10 +391,7 @@ impl Rows<'_> {
                 && cell.chars().all(|it| it.is_alphabetic() || it == '-')
         };
         let is_distinct = column.sample.len() >= filled && self.columns.get(key).rating > 0;
-        let are_names = column
-            .sample
-            .iter()
-            .all(|cell| is_full_name(cell) || is_word(cell));
+        let are_names = column.sample.iter().all(|cell| is_full_name(cell) || is_word(cell));
         if filled < self.rows.len() {
             column.mostly(is_full_name) || is_distinct && are_names
         } else {

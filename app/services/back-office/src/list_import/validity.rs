@@ -7,9 +7,7 @@ use super::choices::Choices;
 use super::columns::{Columns, EXAMPLE_CHARS_MAX, title};
 use super::content::{shortened, tidy};
 use super::findings::{Fault, fault, listing};
-use super::status_words::{
-    DATE, exact_key, is_valid, mentions_cancellation, status_key, yes_or_no,
-};
+use super::status_words::{DATE, exact_key, is_valid, mentions_cancellation, status_key, yes_or_no};
 use super::terms::{Term, Terms};
 
 /// Distinct values of all columns together. The preview has a field for each.
@@ -25,9 +23,7 @@ pub enum Verdict {
 pub type Record<'a> = (Row<'a>, Verdict);
 
 pub fn valid_rows<'a>(records: &[Record<'a>]) -> impl Iterator<Item = Row<'a>> {
-    let valid = records
-        .iter()
-        .filter(|(_, verdict)| *verdict == Verdict::Valid);
+    let valid = records.iter().filter(|(_, verdict)| *verdict == Verdict::Valid);
     valid.map(|(row, _)| *row)
 }
 
@@ -55,10 +51,9 @@ impl Question {
         let column = &columns[self.column];
         match (self.code, &*column.statuses[self.status].text) {
             (_, "") => fault(FindingCode::StatusEmpty, title(self.column, column)),
-            (
-                FindingCode::SeveralDates | FindingCode::SeatsInGroups | FindingCode::StruckThrough,
-                _,
-            ) => fault(self.code, title(self.column, column)),
+            (FindingCode::SeveralDates | FindingCode::SeatsInGroups | FindingCode::StruckThrough, _) => {
+                fault(self.code, title(self.column, column))
+            }
             (code, text) => fault(code, text),
         }
     }
@@ -102,11 +97,7 @@ pub fn judge(
         }
         for status in &mut column.statuses {
             // `date` and `amount` stand for all of them, also where they are told apart.
-            let of_all = || {
-                choices
-                    .validity(at, &status_key(&status.text))
-                    .filter(|_| !has_events)
-            };
+            let of_all = || choices.validity(at, &status_key(&status.text)).filter(|_| !has_events);
             let chosen = choices.validity(at, &status.value).or_else(of_all);
             (status.is_chosen, status.is_valid) = (chosen.is_some(), chosen.or(status.is_valid));
         }
@@ -133,13 +124,7 @@ fn look_up(column: &mut PreviewColumn, is_status_optional: bool) {
         of_empty(column.meaning, &column.statuses)
     };
     // Under such a heading, a yes can mean either.
-    let flags = [
-        Term::Void,
-        Term::Doubtful,
-        Term::Paid,
-        Term::Valid,
-        Term::Unknown,
-    ];
+    let flags = [Term::Void, Term::Doubtful, Term::Paid, Term::Valid, Term::Unknown];
     let is_unclear = is_status && Terms::of(&column.heading).has_any(&flags);
     for status in &mut column.statuses {
         status.is_valid = match &*status.value {
@@ -189,9 +174,7 @@ pub fn of_value(meaning: ColumnMeaning, key: &str) -> Option<bool> {
         (ColumnMeaning::VoidIf, Some(mark)) => Some(!mark),
         (ColumnMeaning::ValidIf, Some(mark)) => Some(mark),
         // Under `Refund status`, `completed` and `declined` describe the refund and not the ticket.
-        (ColumnMeaning::VoidIf, None) => {
-            is_valid(key).filter(|_| key == "valid" || mentions_cancellation(key))
-        }
+        (ColumnMeaning::VoidIf, None) => is_valid(key).filter(|_| key == "valid" || mentions_cancellation(key)),
         // Systems number and abbreviate their statuses differently.
         _ if key.len() == 1 && key != "1" => None,
         _ => yes_or_no(key).or_else(|| is_valid(key)),
@@ -206,12 +189,8 @@ fn of_empty(meaning: ColumnMeaning, statuses: &[PreviewStatus]) -> Option<bool> 
         .filter(|key| !key.is_empty());
     match meaning {
         ColumnMeaning::VoidIf => Some(true),
-        ColumnMeaning::ValidIf => filled
-            .all(|key| yes_or_no(key) == Some(true))
-            .then_some(false),
-        _ => filled
-            .all(|key| of_value(meaning, key) == Some(false))
-            .then_some(true),
+        ColumnMeaning::ValidIf => filled.all(|key| yes_or_no(key) == Some(true)).then_some(false),
+        _ => filled.all(|key| of_value(meaning, key) == Some(false)).then_some(true),
     }
 }
 

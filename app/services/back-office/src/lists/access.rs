@@ -50,9 +50,7 @@ pub async fn record_access(
     records: &[Arc<EventRecord>],
 ) -> Result<(), Problem> {
     for records in records.chunks(EVENTS_PER_ENTRY) {
-        let ids = records
-            .iter()
-            .map(|record| catalogue::text::id(record.plan.event.0));
+        let ids = records.iter().map(|record| catalogue::text::id(record.plan.event.0));
         let about = format!("{what} {}", ids.collect::<Vec<_>>().join(" "));
         let entry = audit.entry(context, action, about);
         context.add_audit_entry(entry).await?;

@@ -166,20 +166,16 @@ impl Tickets<'_> {
 
     /// They are stored with the buyer, also after a transfer.
     fn order_answers(&mut self, order: OrderId) -> Result<Option<OrderAnswers>, Problem> {
-        let buyer = self.context.read(order.home(), |ledger, _| {
-            ledger.order(order).map(|order| order.buyer)
-        })?;
+        let buyer = self
+            .context
+            .read(order.home(), |ledger, _| ledger.order(order).map(|order| order.buyer))?;
         Ok(buyer.map(|buyer| {
             let answers = self.people.answers(buyer, order).of_order();
             let buyer = match self.people.contact(buyer, order) {
                 ("", email) if self.filter.has_emails => email.to_owned(),
                 (name, _) => name.to_owned(),
             };
-            OrderAnswers {
-                order,
-                buyer,
-                answers,
-            }
+            OrderAnswers { order, buyer, answers }
         }))
     }
 
@@ -204,15 +200,9 @@ impl Tickets<'_> {
         let counts = counts_profile_name(self.context, record, ticket.buyer, ticket.order);
         let (name, email) = self.people.contact(ticket.buyer, ticket.order);
         let email = if self.filter.has_emails { email } else { "" };
-        let name = if counts && !name.is_empty() {
-            name
-        } else {
-            email
-        };
+        let name = if counts && !name.is_empty() { name } else { email };
         let place = ticket.seat.map(|seat| self.places.seat(section, seat));
-        let (row, seat) = place.map_or_else(Default::default, |place| {
-            (place.row_label, place.seat_label)
-        });
+        let (row, seat) = place.map_or_else(Default::default, |place| (place.row_label, place.seat_label));
         Some(Attendee {
             name: named.unwrap_or_else(|| name.to_owned()),
             email: email.to_owned(),
@@ -237,9 +227,7 @@ impl Tickets<'_> {
             holder.ticket_type.unwrap_or_default(),
         );
         let chosen = &filter.chosen;
-        let is = |wanted: &Option<String>, found: &str| {
-            wanted.as_ref().is_none_or(|wanted| wanted == found)
-        };
+        let is = |wanted: &Option<String>, found: &str| wanted.as_ref().is_none_or(|wanted| wanted == found);
         let days = self.days_of(&block);
         let is_wanted = is(&chosen.block, &block)
             && (chosen.day.as_ref()).is_none_or(|day| days.is_empty() || days.contains(day))
@@ -270,26 +258,14 @@ impl Tickets<'_> {
 
 impl Attendee {
     /// The line of the list of attendees.
-    pub fn cells(
-        &self,
-        t: &ColumnTexts,
-        filter: &Filter,
-        questions: &Questions,
-        record: &EventRecord,
-    ) -> Vec<Cell> {
+    pub fn cells(&self, t: &ColumnTexts, filter: &Filter, questions: &Questions, record: &EventRecord) -> Vec<Cell> {
         let zone = &record.details.time_zone;
         let mut cells = vec![Cell::from(&*self.name)];
         if filter.has_emails {
             cells.push(Cell::from(&*self.email));
         }
-        cells.extend([
-            Cell::from(&*self.block),
-            label(&self.row),
-            label(&self.seat),
-        ]);
-        cells.extend(
-            [&self.ticket_type, &self.entrance, &self.order].map(|text| Cell::from(&**text)),
-        );
+        cells.extend([Cell::from(&*self.block), label(&self.row), label(&self.seat)]);
+        cells.extend([&self.ticket_type, &self.entrance, &self.order].map(|text| Cell::from(&**text)));
         let came = self.came.as_ref();
         cells.push(time(came.map(|(at, _)| *at), zone));
         cells.push(Cell::from(came.map_or("", |(_, door)| door)));
@@ -305,12 +281,7 @@ impl Attendee {
     }
 
     /// A line for each answer. Those for the order are added only if it is not `listed` yet.
-    pub fn answers(
-        &self,
-        t: &ColumnTexts,
-        questions: &Questions,
-        listed: &mut BTreeSet<OrderId>,
-    ) -> Vec<Vec<Cell>> {
+    pub fn answers(&self, t: &ColumnTexts, questions: &Questions, listed: &mut BTreeSet<OrderId>) -> Vec<Vec<Cell>> {
         let mut lines = Vec::new();
         let mut add = |answers: &Answered, [name, block, row, seat]: [&str; 4]| {
             lines.extend(questions.iter().filter_map(|(id, text)| {
@@ -323,10 +294,7 @@ impl Attendee {
         if let Some(order) = self.of_order.as_ref().filter(|it| listed.insert(it.order)) {
             add(&order.answers, [&order.buyer, "", "", ""]);
         }
-        add(
-            &self.answers,
-            [&self.name, &self.block, &self.row, &self.seat],
-        );
+        add(&self.answers, [&self.name, &self.block, &self.row, &self.seat]);
         lines
     }
 }

@@ -74,12 +74,7 @@ pub fn by_source(
         named.entry(name_of(&sources, id)).or_default().add(sold);
     }
     let mut named = Vec::from_iter(named);
-    named.sort_by_key(|(name, sold)| {
-        (
-            *name == OTHER_SOURCE,
-            std::cmp::Reverse((sold.revenue, sold.visits)),
-        )
-    });
+    named.sort_by_key(|(name, sold)| (*name == OTHER_SOURCE, std::cmp::Reverse((sold.revenue, sold.visits))));
     // Visits have no date.
     let has_visits = filter.from.is_none() && filter.to.is_none();
     let named = named.into_iter().map(|(name, sold)| {
@@ -132,9 +127,7 @@ fn sold_by<Key: Ord>(
         let entries = money::entries(&paid.order, &paid.postings);
         for (index, entry) in entries.iter().enumerate() {
             if filter.has_day(entry.at, &record.details.time_zone) {
-                let is_extra = entry
-                    .seat
-                    .is_some_and(|it| record.plan.is_extra(it.section));
+                let is_extra = entry.seat.is_some_and(|it| record.plan.is_extra(it.section));
                 sold.entry(key(&paid.order)).or_default().add(Sold {
                     visits: 0,
                     orders: i64::from(index == 0),
@@ -167,11 +160,7 @@ impl Sold {
 
 impl Sums {
     /// Adds the figures of an event's lines, and returns their cells.
-    fn add_lines(
-        &mut self,
-        record: &EventRecord,
-        lines: impl Iterator<Item = ([Cell; 2], Sold)>,
-    ) -> Vec<Vec<Cell>> {
+    fn add_lines(&mut self, record: &EventRecord, lines: impl Iterator<Item = ([Cell; 2], Sold)>) -> Vec<Vec<Cell>> {
         let currency = currency(record);
         let line = |(first, sold): ([Cell; 2], Sold)| {
             self.0.entry(currency.clone()).or_default().add(sold);

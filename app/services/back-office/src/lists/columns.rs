@@ -46,10 +46,7 @@ pub fn event_columns(t: &ColumnTexts) -> [Column; 2] {
 /// Their cells.
 pub fn event_cells(record: &EventRecord) -> [Cell; 2] {
     let begins = record.details.starts_at;
-    [
-        Cell::from(&*record.name),
-        time(begins, &record.details.time_zone),
-    ]
+    [Cell::from(&*record.name), time(begins, &record.details.time_zone)]
 }
 
 /// The columns that describe the area of a section.
@@ -63,11 +60,7 @@ pub fn area_columns(t: &ColumnTexts) -> [Column; 4] {
 }
 
 /// Their texts. A section that is no tier has only a kind.
-pub fn area_texts(
-    t: &ColumnTexts,
-    record: &EventRecord,
-    section: Option<SectionNo>,
-) -> [String; 4] {
+pub fn area_texts(t: &ColumnTexts, record: &EventRecord, section: Option<SectionNo>) -> [String; 4] {
     let area = section.and_then(|it| Some((record.details.area_of(it)?, it)));
     let Some((area, section)) = area else {
         return ["", "", t.ticket, ""].map(str::to_owned);
@@ -77,13 +70,7 @@ pub fn area_texts(
         AreaKind::Extra => t.extra,
         AreaKind::Donation => t.donation,
     };
-    [
-        &*area.name,
-        area.tier_name(section),
-        kind,
-        &area.days.join(", "),
-    ]
-    .map(str::to_owned)
+    [&*area.name, area.tier_name(section), kind, &area.days.join(", ")].map(str::to_owned)
 }
 
 /// A time as the clock at the place of the event shows it.
@@ -97,18 +84,13 @@ pub fn time(at: Option<Timestamp>, time_zone: &str) -> Cell {
 /// A row or a seat. As numbers they are sorted rightly: 9 before 10.
 pub fn label(text: &str) -> Cell {
     let is_number = text.len() < 10 && text.bytes().all(|byte| byte.is_ascii_digit());
-    let number = text
-        .parse()
-        .ok()
-        .filter(|_| is_number && !text.starts_with('0'));
+    let number = text.parse().ok().filter(|_| is_number && !text.starts_with('0'));
     number.map_or_else(|| Cell::from(text), Cell::Whole)
 }
 
 /// The e-mail column, if it is wanted.
 pub fn email(t: &ColumnTexts, filter: &Filter) -> Option<Column> {
-    filter
-        .has_emails
-        .then(|| Column::text("email", t.email, 30))
+    filter.has_emails.then(|| Column::text("email", t.email, 30))
 }
 
 pub fn json(cell: &Cell) -> Value {

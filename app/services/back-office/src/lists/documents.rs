@@ -33,18 +33,12 @@ impl AddAssign for Amounts {
 ///
 /// # Errors
 /// `NOT_READY` if this node lacks a change of the event that a document states.
-pub fn of_order(
-    places: &Places<'_>,
-    order: &Order,
-    language: Language,
-) -> Result<Vec<Content>, Problem> {
+pub fn of_order(places: &Places<'_>, order: &Order, language: Language) -> Result<Vec<Content>, Problem> {
     let Some(invoice) = order.invoice() else {
         return Ok(Vec::new());
     };
     let facts = facts::of_order(places.record(), order, &invoice)?;
-    Ok(content::all(
-        places, order, &invoice, &facts, None, language,
-    ))
+    Ok(content::all(places, order, &invoice, &facts, None, language))
 }
 
 /// The rate is `None` if the organizer has stated no tax.

@@ -82,10 +82,7 @@ pub async fn read(
         check_length(context, &records)?;
     }
     let reader = Reader::new(context, kind, options.filter, records.clone());
-    let export = Arc::new(Mutex::new(Export {
-        reader,
-        writer: None,
-    }));
+    let export = Arc::new(Mutex::new(Export { reader, writer: None }));
     if options.is_by_name && kind == Kind::Attendees {
         while !step(context, &export, |it| it.reader.sort_by_name()).await? {}
     }
@@ -118,21 +115,13 @@ async fn step<T: Send + 'static>(
     in_turn(context, export, step).await
 }
 
-async fn view(
-    context: &Context,
-    export: Arc<Mutex<Export>>,
-    limit: usize,
-) -> Result<ListView, Problem> {
+async fn view(context: &Context, export: Arc<Mutex<Export>>, limit: usize) -> Result<ListView, Problem> {
     let columns = lock(&export).reader.columns();
     let (mut lines, mut count) = (Vec::new(), 0);
     while let Some(next) = step(context, &export, |it| it.reader.next()).await? {
         count += next.len() as u64;
         let left = limit - lines.len();
-        lines.extend(
-            next.iter()
-                .take(left)
-                .map(|line| line.iter().map(json).collect()),
-        );
+        lines.extend(next.iter().take(left).map(|line| line.iter().map(json).collect()));
         if lines.len() == limit {
             lock(&export).reader.only_count();
         }
@@ -141,10 +130,7 @@ async fn view(
     Ok(ListView {
         columns,
         lines,
-        sums: sums
-            .iter()
-            .map(|line| line.iter().map(json).collect())
-            .collect(),
+        sums: sums.iter().map(|line| line.iter().map(json).collect()).collect(),
         count,
     })
 }
@@ -155,12 +141,7 @@ async fn file(
     format: spreadsheets::Kind,
     (title, stem): (String, String),
 ) -> Result<List, Problem> {
-    let columns: Vec<_> = lock(&export)
-        .reader
-        .columns()
-        .iter()
-        .map(spreadsheet_column)
-        .collect();
+    let columns: Vec<_> = lock(&export).reader.columns().iter().map(spreadsheet_column).collect();
     let writer = Writer::new(format, &title, &columns);
     let writer = writer.map_err(|error| Problem::new(Code::INTERNAL, error.to_string()))?;
     lock(&export).writer = Some(writer);
@@ -201,9 +182,7 @@ fn check_length(context: &Context, records: &[Arc<EventRecord>]) -> Result<(), P
         })?;
     }
     if lines > WORKBOOK_LINES_MAX {
-        let detail = format!(
-            "{lines} tickets are more than a workbook has lines; choose CSV, or fewer events"
-        );
+        let detail = format!("{lines} tickets are more than a workbook has lines; choose CSV, or fewer events");
         Err(Problem::field("format", detail))
     } else {
         Ok(())

@@ -82,21 +82,15 @@ pub fn entries(order: &Order, postings: &[Posting]) -> Vec<Entry> {
         since: vec![order.ordered_at(); seats.len()],
         seats,
         invoice: order.invoice().unwrap_or_default(),
-        postings: postings
-            .iter()
-            .map(|it| (*it, whole(it.income())))
-            .collect(),
+        postings: postings.iter().map(|it| (*it, whole(it.income()))).collect(),
         entries: Vec::new(),
     };
     distribution.add_sale(order.opened_places(), order.ordered_at());
     for moved in order.moves() {
         let places = moved.from.iter().zip(usize::from(moved.to)..);
-        let (from, to) = places.fold(
-            (PlaceMask::NONE, PlaceMask::NONE),
-            |(all_from, all_to), (from, to)| {
-                (all_from.with(PlaceMask::of(*from)), all_to.with(only(to)))
-            },
-        );
+        let (from, to) = places.fold((PlaceMask::NONE, PlaceMask::NONE), |(all_from, all_to), (from, to)| {
+            (all_from.with(PlaceMask::of(*from)), all_to.with(only(to)))
+        });
         distribution.add_move(from, to);
     }
     distribution.add_returns(order.void_places());
@@ -121,12 +115,9 @@ struct Distribution {
 
 impl Distribution {
     fn add_sale(&mut self, places: PlaceMask, ordered_at: Timestamp) {
-        let is_sale =
-            |posting: &Posting| posting.kind.is_purchase() && posting.seats.overlaps(places);
+        let is_sale = |posting: &Posting| posting.kind.is_purchase() && posting.seats.overlaps(places);
         let mut postings = self.postings.iter().map(|(posting, _)| posting);
-        let at = postings
-            .find(|it| is_sale(it))
-            .map_or(ordered_at, |it| it.at);
+        let at = postings.find(|it| is_sale(it)).map_or(ordered_at, |it| it.at);
         let price = self.add_seats(EntryKind::Sale, at, places, 1);
         let (paid, _) = self.take(price, is_sale);
         self.add_money(EntryKind::Sale, at, paid - price);
@@ -209,11 +200,7 @@ impl Distribution {
     }
 
     /// Takes up to `amount` from the wanted postings that have its sign. Returns what they had, and the time of the first one.
-    fn take(
-        &mut self,
-        amount: i64,
-        is_wanted: impl Fn(&Posting) -> bool,
-    ) -> (i64, Option<Timestamp>) {
+    fn take(&mut self, amount: i64, is_wanted: impl Fn(&Posting) -> bool) -> (i64, Option<Timestamp>) {
         let (mut taken, mut first) = (0, None);
         for (posting, left) in &mut self.postings {
             let missing = amount - taken;
@@ -227,13 +214,7 @@ impl Distribution {
     }
 
     /// Adds (`tickets` is 1) or removes (-1) each of these seats at its price. Returns the sum of the prices.
-    fn add_seats(
-        &mut self,
-        kind: EntryKind,
-        at: Timestamp,
-        places: PlaceMask,
-        tickets: i64,
-    ) -> i64 {
+    fn add_seats(&mut self, kind: EntryKind, at: Timestamp, places: PlaceMask, tickets: i64) -> i64 {
         for place in self.places(places) {
             let seat = self.seats[place];
             self.since[place] = at;

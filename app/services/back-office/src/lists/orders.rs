@@ -75,11 +75,7 @@ pub fn columns(t: &ColumnTexts, filter: &Filter) -> Vec<Column> {
         amount("charged_back", t.charged_back),
         amount("failed", t.failed),
     ]);
-    columns.extend(
-        filter
-            .has_areas
-            .then(|| Column::new("extras", t.extras, "number", 4)),
-    );
+    columns.extend(filter.has_areas.then(|| Column::new("extras", t.extras, "number", 4)));
     columns
 }
 

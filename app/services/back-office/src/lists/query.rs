@@ -95,8 +95,7 @@ impl ListOptions {
     /// # Errors
     /// The first parameter that is not valid.
     pub fn parse(query: ListQuery) -> Result<Self, Problem> {
-        let invalid =
-            |field: &str, detail: String| Problem::new(Code::QUERY_INVALID, detail).at(field);
+        let invalid = |field: &str, detail: String| Problem::new(Code::QUERY_INVALID, detail).at(field);
         let events = parse_events(query.events.split(','));
         let limit = query.limit.unwrap_or(LINES_DEFAULT);
         if limit > LINES_MAX {
@@ -111,10 +110,9 @@ impl ListOptions {
             parsed.transpose()
         };
         let text = |field: &str, given: &Option<String>| match given.as_deref().map(str::trim) {
-            Some(text) if text.chars().count() > TEXT_CHARS_MAX => Err(invalid(
-                field,
-                format!("at most {TEXT_CHARS_MAX} characters"),
-            )),
+            Some(text) if text.chars().count() > TEXT_CHARS_MAX => {
+                Err(invalid(field, format!("at most {TEXT_CHARS_MAX} characters")))
+            }
             given => Ok(given.filter(|text| !text.is_empty()).map(str::to_owned)),
         };
         let format = one_of("format", &query.format, &["json", "xlsx", "en", "de"])?;
@@ -190,13 +188,11 @@ impl Chosen {
     /// # Errors
     /// One of the events lacks the day. Its tickets without days would otherwise count for a day that it does not have.
     pub fn check_day(&self, records: &[Arc<EventRecord>]) -> Result<(), Problem> {
-        let has =
-            |record: &EventRecord, day: &str| record.details.days.iter().any(|it| it.name == day);
+        let has = |record: &EventRecord, day: &str| record.details.days.iter().any(|it| it.name == day);
         match &self.day {
-            Some(day) if !records.iter().all(|it| has(it, day)) => Err(Problem::field(
-                "day",
-                "the name of a day that each event has",
-            )),
+            Some(day) if !records.iter().all(|it| has(it, day)) => {
+                Err(Problem::field("day", "the name of a day that each event has"))
+            }
             _ => Ok(()),
         }
     }

@@ -103,20 +103,12 @@ enum Rest {
 }
 
 impl Reader {
-    pub fn new(
-        context: &Context,
-        kind: Kind,
-        filter: Filter,
-        events: Vec<Arc<EventRecord>>,
-    ) -> Self {
+    pub fn new(context: &Context, kind: Kind, filter: Filter, events: Vec<Arc<EventRecord>>) -> Self {
         let has_areas = events.iter().any(|record| record.plan.has_areas());
         Self {
             context: context.clone(),
             kind,
-            filter: Filter {
-                has_areas,
-                ..filter
-            },
+            filter: Filter { has_areas, ..filter },
             questions: columns::questions(events.iter().map(|record| &**record)),
             answered_orders: BTreeSet::new(),
             has_several: events.len() > 1,
@@ -258,26 +250,16 @@ impl Reader {
     pub fn open(&mut self, record: Arc<EventRecord>) -> Result<Present, Problem> {
         let context = &self.context;
         let rest = match self.kind {
-            Kind::Attendees | Kind::Answers => {
-                Rest::Tickets(source::tickets(context, &record)?.into_iter())
-            }
+            Kind::Attendees | Kind::Answers => Rest::Tickets(source::tickets(context, &record)?.into_iter()),
             Kind::Orders => Rest::Orders(source::orders(context, &record)?.into_iter()),
             Kind::Sales | Kind::Journal | Kind::Sources | Kind::PromoCodes => {
                 let places = Places::of(context, &record)?;
                 let lines = match self.kind {
                     Kind::Sales => sales::lines(context, &self.filter, &places, &mut self.sales)?,
-                    Kind::Sources => attribution::by_source(
-                        context,
-                        &self.filter,
-                        &record,
-                        &mut self.attributed,
-                    )?,
-                    Kind::PromoCodes => attribution::by_promo_code(
-                        context,
-                        &self.filter,
-                        &record,
-                        &mut self.attributed,
-                    )?,
+                    Kind::Sources => attribution::by_source(context, &self.filter, &record, &mut self.attributed)?,
+                    Kind::PromoCodes => {
+                        attribution::by_promo_code(context, &self.filter, &record, &mut self.attributed)?
+                    }
                     _ => journal::lines(context, &self.filter, &places, &mut self.journal)?,
                 };
                 let lines = lines.into_iter().map(|line| self.with_event(&record, line));
@@ -356,11 +338,7 @@ impl Reader {
         })
     }
 
-    fn of_orders(
-        &mut self,
-        places: &Places<'_>,
-        ids: &[OrderId],
-    ) -> Result<Vec<Vec<Cell>>, Problem> {
+    fn of_orders(&mut self, places: &Places<'_>, ids: &[OrderId]) -> Result<Vec<Vec<Cell>>, Problem> {
         let mut orders = Orders {
             context: &self.context,
             filter: &self.filter,

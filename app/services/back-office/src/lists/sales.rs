@@ -112,9 +112,7 @@ fn add(paid: &PaidOrder, filter: &Filter, places: &Places<'_>, sold: &mut BTreeM
         let day = LocalTime::new(entry.at, zone).clock_ms() / MS_PER_DAY * MS_PER_DAY;
         let tier = entry.seat.map(|seat| seat.section);
         let tier = tier.filter(|it| record.plan.area(*it).is_some());
-        let line = sold
-            .entry((day, entry.kind, category, tier, kind))
-            .or_default();
+        let line = sold.entry((day, entry.kind, category, tier, kind)).or_default();
         line.1 += entry.amount;
         if tier.is_some_and(|it| record.plan.is_extra(it)) {
             line.2 += entry.tickets;

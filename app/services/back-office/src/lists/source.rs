@@ -47,9 +47,7 @@ pub fn order(context: &Context, id: OrderId) -> Result<Option<PaidOrder>, Proble
         let reference = online.and_then(|payment| payment.reference.payment_id());
         Some(PaidOrder {
             postings: ledger.postings(&order).into_owned(),
-            frozen_credit: ledger
-                .granted_to(&order)
-                .map(|it| (it, ledger.frozen_credit(&order))),
+            frozen_credit: ledger.granted_to(&order).map(|it| (it, ledger.frozen_credit(&order))),
             reference: reference.unwrap_or_default().to_owned(),
             payment_account: online.and_then(|payment| unless_default(payment.provider_account())),
             order,
@@ -70,9 +68,7 @@ pub fn tickets(context: &Context, record: &EventRecord) -> Result<Vec<TicketId>,
             let tickets = (0u8..).zip(order.leg_tickets(leg.leg.into()));
             for (ordinal, ticket) in tickets.filter(|(at, _)| !returned.contains(*at)) {
                 let seat = match &leg.seats {
-                    LegSeats::Numbered(seats) => {
-                        seats.as_slice().get(usize::from(ordinal)).copied()
-                    }
+                    LegSeats::Numbered(seats) => seats.as_slice().get(usize::from(ordinal)).copied(),
                     LegSeats::Standing(_) => None,
                 };
                 found.push((leg.section, seat, id, ticket));
@@ -95,9 +91,7 @@ pub fn tickets(context: &Context, record: &EventRecord) -> Result<Vec<TicketId>,
 pub fn doors(context: &Context, record: &EventRecord) -> Result<DoorNames, Problem> {
     let mut doors = DoorNames::default();
     for shard in context.router()?.shards() {
-        context.read(shard, |ledger, _| {
-            doors.add(shard, ledger, record.plan.event)
-        })?;
+        context.read(shard, |ledger, _| doors.add(shard, ledger, record.plan.event))?;
     }
     Ok(doors)
 }

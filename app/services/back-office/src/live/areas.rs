@@ -95,8 +95,7 @@ impl Areas<'_> {
         let days = details.days.iter().filter(|day| day.capacity.is_some());
         let mut groups: Vec<_> = days.map(|day| self.sections_of(day)).collect();
         let others = (0..plan.sections.len() as u16).map(SectionNo);
-        let others = others
-            .filter(|it| !plan.is_extra(*it) && !groups.iter().flatten().any(|own| own == it));
+        let others = others.filter(|it| !plan.is_extra(*it) && !groups.iter().flatten().any(|own| own == it));
         let others = others.collect();
         groups.push(others);
         let recent = sold
@@ -137,12 +136,9 @@ impl Areas<'_> {
     /// The taken places of some sections, and those that the offered ones can sell together.
     fn counts(&self, sections: &[SectionNo], is_offered: impl Fn(&Area) -> bool) -> CountsView {
         let mut total = CountsView::default();
-        let own = sections
-            .iter()
-            .filter_map(|it| self.by_section.get(usize::from(it.0)));
+        let own = sections.iter().filter_map(|it| self.by_section.get(usize::from(it.0)));
         own.for_each(|counts| total.add(*counts));
-        let is_offered =
-            |it| sections.contains(&it) && self.record.plan.area(it).is_none_or(&is_offered);
+        let is_offered = |it| sections.contains(&it) && self.record.plan.area(it).is_none_or(&is_offered);
         let available = places_left(self.record, self.by_section, ALL_PERCENT, is_offered);
         CountsView {
             capacity: total.capacity - total.available + available,

@@ -51,13 +51,10 @@ impl Attention {
 
     /// The waiting rooms of a shard whose draw is late or has to be decided.
     pub fn waiting_draws(ledger: &Ledger, now: Timestamp) -> Vec<(EventId, AttentionKind)> {
-        let late = ledger
-            .pending_draws()
-            .into_iter()
-            .filter_map(|(room, beacon, round)| {
-                let is_late = now.since_ms(beacon.published_at(round)) > DRAW_MS_MAX;
-                is_late.then_some((room, AttentionKind::DrawWaits))
-            });
+        let late = ledger.pending_draws().into_iter().filter_map(|(room, beacon, round)| {
+            let is_late = now.since_ms(beacon.published_at(round)) > DRAW_MS_MAX;
+            is_late.then_some((room, AttentionKind::DrawWaits))
+        });
         let undecided = ledger.undecided_ballots(now);
         late.chain(undecided.map(|room| (room, AttentionKind::BallotWaits)))
             .collect()
@@ -77,11 +74,7 @@ impl Attention {
     }
 
     /// Reads the problems of the orders of several events. The shard's lists of payments are read once for all of them.
-    pub fn read_events(
-        ledger: &Ledger,
-        mut events: BTreeMap<EventId, &mut Self>,
-        with_due_mails: bool,
-    ) {
+    pub fn read_events(ledger: &Ledger, mut events: BTreeMap<EventId, &mut Self>, with_due_mails: bool) {
         let Some(now) = events.values().next().map(|it| it.now) else {
             return;
         };
@@ -119,15 +112,8 @@ impl Attention {
         let mut due_left = if with_due_mails { COUNTED_MAX } else { 0 };
         for (event, own) in events {
             own.orders(AttentionKind::PayoutsOwed, ledger.orders_with_debts(event));
-            own.orders(
-                AttentionKind::Chargebacks,
-                ledger.orders_with_chargebacks(event),
-            );
-            own.mails(
-                AttentionKind::MailsRefused,
-                ledger,
-                ledger.mails_refused(event),
-            );
+            own.orders(AttentionKind::Chargebacks, ledger.orders_with_chargebacks(event));
+            own.mails(AttentionKind::MailsRefused, ledger, ledger.mails_refused(event));
             let due = ledger.mails_due_of(event).take(due_left).count();
             if due > 0 {
                 due_left -= due;

@@ -42,12 +42,7 @@ impl Default for LiveSales {
 
 impl LiveSales {
     /// The [`LiveSale`](api_types::live::LiveSale) of an event as JSON, calculated once for all callers.
-    pub async fn json(
-        &self,
-        context: &Context,
-        caller: &Caller,
-        event_id: &str,
-    ) -> Result<Bytes, Problem> {
+    pub async fn json(&self, context: &Context, caller: &Caller, event_id: &str) -> Result<Bytes, Problem> {
         let event = parse_event_id(event_id)?;
         let record = context.event_to_change(event).await?;
         let rights = context.rights(caller);
@@ -71,18 +66,11 @@ impl LiveSales {
                 tour_id,
             )?)
         };
-        self.answers
-            .get(key, now, &calculations, None, calculate)
-            .await
+        self.answers.get(key, now, &calculations, None, calculate).await
     }
 
     /// The [`LiveTour`](api_types::tour_live::LiveTour) of an event as JSON, calculated once for all callers with the same nights.
-    pub async fn tour_json(
-        &self,
-        context: &Context,
-        caller: &Caller,
-        event_id: &str,
-    ) -> Result<Bytes, Problem> {
+    pub async fn tour_json(&self, context: &Context, caller: &Caller, event_id: &str) -> Result<Bytes, Problem> {
         let record = context.event_to_change(parse_event_id(event_id)?).await?;
         let rights = context.rights(caller);
         rights.require(Task::Figures, &record)?;
@@ -108,9 +96,7 @@ impl LiveSales {
                 tour_id,
             )?)
         };
-        self.tours
-            .get(key, now, &calculations, None, calculate)
-            .await
+        self.tours.get(key, now, &calculations, None, calculate).await
     }
 }
 

@@ -61,8 +61,7 @@ pub(super) fn figures(
         };
         // The ledger's clock may be ahead of this node's.
         if *at >= midnight {
-            product.by_hour[((at.since_ms(midnight) / HOUR_MS) as usize).min(hours - 1)] +=
-                sold.tickets;
+            product.by_hour[((at.since_ms(midnight) / HOUR_MS) as usize).min(hours - 1)] += sold.tickets;
         }
         let ago = (now.0 / MINUTE_MS).saturating_sub(at.0 / MINUTE_MS) as usize;
         if ago < MINUTES {
@@ -85,9 +84,7 @@ fn midnight(zone: &str, now: Timestamp) -> Timestamp {
     let today = LocalTime::new(now, zone).civil_date();
     let zone = jiff::tz::TimeZone::get(zone).unwrap_or(jiff::tz::TimeZone::UTC);
     let begin = today.to_zoned_datetime(zone);
-    begin.map_or(now, |it| {
-        Timestamp(it.timestamp().as_millisecond().unsigned_abs())
-    })
+    begin.map_or(now, |it| Timestamp(it.timestamp().as_millisecond().unsigned_abs()))
 }
 
 fn product(
@@ -101,27 +98,15 @@ fn product(
         let (counts, state) = (areas.of_tier(tier), tier_state(areas, area, tier));
         TierFigures {
             name: known(&tier.name),
-            price: areas
-                .record
-                .plan
-                .section(tier.section)
-                .map_or(0, |it| it.price.0),
+            price: areas.record.plan.section(tier.section).map_or(0, |it| it.price.0),
             state,
             sold: counts.sold,
-            available: if state == TierState::Ended {
-                0
-            } else {
-                counts.available
-            },
+            available: if state == TierState::Ended { 0 } else { counts.available },
             last_sold_at: last_sold.get(&tier.section).copied().map(text::time),
         }
     };
     let retired = area.retired_tiers.iter().map(figures);
-    let tiers = area
-        .tiers
-        .iter()
-        .map(figures)
-        .chain(retired.filter(|it| it.sold > 0));
+    let tiers = area.tiers.iter().map(figures).chain(retired.filter(|it| it.sold > 0));
     ProductFigures {
         kind: view.kind,
         audience: view.audience,
@@ -141,9 +126,8 @@ fn tier_state(areas: &Areas<'_>, area: &AreaDetails, tier: &Tier) -> TierState {
         return TierState::Ended;
     };
     let is_current = tier_for(area, areas.by_section, 1, &[], now) == Some(tier.section);
-    let has_ended = terms.audience == Audience::Closed
-        || now >= terms.ends_at
-        || tier.until.is_some_and(|end| end <= now);
+    let has_ended =
+        terms.audience == Audience::Closed || now >= terms.ends_at || tier.until.is_some_and(|end| end <= now);
     if areas.is_taken(tier) {
         TierState::SoldOut
     } else if has_ended {

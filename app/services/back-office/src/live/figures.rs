@@ -166,15 +166,8 @@ pub(super) fn read(
         categories,
         extras,
         event_days: details.days.iter().map(|day| areas.day(day)).collect(),
-        festival: (!details.days.is_empty()).then(|| {
-            festival::figures(
-                &areas,
-                &[&orders.sold, &orders.extras],
-                &positions,
-                seated,
-                has_amounts,
-            )
-        }),
+        festival: (!details.days.is_empty())
+            .then(|| festival::figures(&areas, &[&orders.sold, &orders.extras], &positions, seated, has_amounts)),
         sold_out: sold_out.filter(|_| sale == "open").map(span_view),
         by_minute: sold.by_minute,
         over_time: minutes.in_steps(opened_at, is_selling.then_some(now)),
@@ -196,10 +189,7 @@ pub(crate) fn span_view(span: Span) -> SpanView {
 
 /// The categories of the sections that are no tiers, by zone, and the position of each section's. A standing section is a category of its
 /// own, because sections with the same price can be different days.
-fn categories(
-    places: &Places<'_>,
-    by_section: &[CountsView],
-) -> (Vec<CategoryView>, BTreeMap<SectionNo, usize>) {
+fn categories(places: &Places<'_>, by_section: &[CountsView]) -> (Vec<CategoryView>, BTreeMap<SectionNo, usize>) {
     let record = places.record();
     let mut members = BTreeMap::<_, Vec<SectionNo>>::new();
     let numbered = (0..).map(SectionNo).zip(&record.plan.sections);
@@ -218,18 +208,14 @@ fn categories(
             price_min,
             price_max,
             revenue: None,
-            name: in_hall
-                .and_then(|it| it.category_name)
-                .filter(|_| !is_shared),
+            name: in_hall.and_then(|it| it.category_name).filter(|_| !is_shared),
             sections: Vec::new(),
             counts: CountsView::default(),
             tiers: Vec::new(),
         };
         for &section in sections {
             positions.insert(section, categories.len());
-            category
-                .sections
-                .push(record.section_name(section).to_owned());
+            category.sections.push(record.section_name(section).to_owned());
             category.counts.add(by_section[usize::from(section.0)]);
         }
         categories.push(category);
@@ -249,10 +235,7 @@ fn days(sold: &SoldOverTime, categories: &[CategoryView], has_amounts: bool) -> 
     let days = sold.by_day.iter().rev();
     let day = |(date, by_category): (&jiff::civil::Date, &BTreeMap<usize, Sold>)| DayView {
         date: date.to_string(),
-        sold: by_category
-            .values()
-            .map(|sold| u64::from(sold.tickets))
-            .sum(),
+        sold: by_category.values().map(|sold| u64::from(sold.tickets)).sum(),
         price: has_amounts.then(|| {
             let prices = by_category.values().map(|sold| sold.price);
             prices.fold(Money::ZERO, Money::saturating_add).0
@@ -264,11 +247,7 @@ fn days(sold: &SoldOverTime, categories: &[CategoryView], has_amounts: bool) -> 
     days.map(day).collect()
 }
 
-fn phase_queues(
-    context: &Context,
-    members: &Members,
-    now: Timestamp,
-) -> Result<Vec<PhaseQueueView>, Problem> {
+fn phase_queues(context: &Context, members: &Members, now: Timestamp) -> Result<Vec<PhaseQueueView>, Problem> {
     let mut queues = Vec::new();
     for (record, phase) in members.terms() {
         if !record.plan.rules.has_phase_ended(now)
@@ -286,11 +265,7 @@ fn phase_queues(
     Ok(queues)
 }
 
-pub(super) fn queue(
-    context: &Context,
-    record: &EventRecord,
-    now: Timestamp,
-) -> Result<Option<LiveQueueView>, Problem> {
+pub(super) fn queue(context: &Context, record: &EventRecord, now: Timestamp) -> Result<Option<LiveQueueView>, Problem> {
     let rules = &record.plan.rules;
     let Some(queue) = &rules.queue else {
         return Ok(None);

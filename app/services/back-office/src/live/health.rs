@@ -81,9 +81,7 @@ pub(super) fn read(
                 let observed = &mut reading.observed;
                 observed.paused_at = observed.paused_at.max(recent.paused_at);
                 // A night's admissions are read with its orders.
-                observed
-                    .history
-                    .extend(recent.steps.iter().filter(|_| in_phases));
+                observed.history.extend(recent.steps.iter().filter(|_| in_phases));
             }
         })?;
     }
@@ -120,8 +118,7 @@ impl Reading {
             self.observed.history.extend(&recent.steps);
             self.last_decline = self.last_decline.take().max(recent.last_decline.clone());
         }
-        for (origin, section, tickets) in ledger.takings(event).iter().flat_map(|it| it.by_origin())
-        {
+        for (origin, section, tickets) in ledger.takings(event).iter().flat_map(|it| it.by_origin()) {
             if self.selling.contains(&origin.phase) && !night.plan.is_extra(section) {
                 self.taken += u64::from(tickets);
             }
@@ -141,8 +138,7 @@ impl Reading {
         }
         let observed = Observed {
             now,
-            expects_purchases: self.available > 0
-                && self.available * LAST_SEATS_SHARE >= self.available + self.taken,
+            expects_purchases: self.available > 0 && self.available * LAST_SEATS_SHARE >= self.available + self.taken,
             code_wait_s: wait_s.filter(|_| codes >= Some(CODES_MIN)).unwrap_or(0),
             refused: context.incidents.refusals(now),
             has_node_failed: node_failed_at.is_some(),
@@ -194,9 +190,7 @@ fn code_wait_s(context: &Context, now: Timestamp) -> Option<(u64, usize)> {
     context.config.mail_limits?;
     let postponed = context.incidents.postponed_codes(now) as usize;
     let (wait_ms, codes) = read_people(&*context.backend, |people, _| {
-        let age_ms = people
-            .codes_waiting_since(postponed)
-            .map(|at| now.since_ms(at));
+        let age_ms = people.codes_waiting_since(postponed).map(|at| now.since_ms(at));
         let wait_ms = age_ms.max(people.mail_time_ms().map(u64::from));
         let codes = people.codes_waiting(CodePriority::Ordinary);
         (wait_ms, codes.saturating_sub(postponed))

@@ -115,27 +115,17 @@ pub(super) fn read(
 }
 
 /// The alerts of the phases' draws and of all nights, with one entry for each kind.
-fn attention(
-    context: &Context,
-    members: &Members,
-    now: Timestamp,
-) -> Result<Vec<AttentionView>, Problem> {
+fn attention(context: &Context, members: &Members, now: Timestamp) -> Result<Vec<AttentionView>, Problem> {
     let rooms = members.phases.iter().chain(&members.nights);
     let rooms: Vec<_> = rooms.map(|it| it.plan.event).collect();
     let mut of_tour = Attention::new(now);
     let nights = members.nights.iter();
-    let mut nights: Vec<_> = nights
-        .map(|it| (it.plan.event, Attention::new(now)))
-        .collect();
+    let mut nights: Vec<_> = nights.map(|it| (it.plan.event, Attention::new(now))).collect();
     for shard in context.router()?.shards() {
         context.read(shard, |ledger, _| {
             of_tour.read_draws(ledger, &rooms);
             let events = nights.iter_mut().map(|(event, own)| (*event, own));
-            Attention::read_events(
-                ledger,
-                events.collect(),
-                context.config.archive.delivers_mail,
-            );
+            Attention::read_events(ledger, events.collect(), context.config.archive.delivers_mail);
         })?;
     }
     for room in members.phases.iter().chain(&members.nights) {
@@ -145,10 +135,7 @@ fn attention(
         own.read_review(context, night);
     }
     let mut alerts = of_tour.finish(context);
-    for alert in nights
-        .into_iter()
-        .flat_map(|(_, own)| own.of_event(context))
-    {
+    for alert in nights.into_iter().flat_map(|(_, own)| own.of_event(context)) {
         match alerts.iter_mut().find(|it| it.kind == alert.kind) {
             Some(known) => known.count += alert.count,
             None => alerts.push(alert),
@@ -228,11 +215,7 @@ fn sources(
     }
     let counted = sums.into_iter().filter(|(_, sum)| *sum != (0, 0));
     let mut sources: Vec<_> = counted
-        .map(|(name, (visits, tickets))| LiveSource {
-            name,
-            visits,
-            tickets,
-        })
+        .map(|(name, (visits, tickets))| LiveSource { name, visits, tickets })
         .collect();
     sources.sort_by_key(|it| std::cmp::Reverse((it.tickets, it.visits)));
     Ok(sources)

@@ -84,9 +84,7 @@ impl Observed {
     /// The admissions of the window before `end` whose people have had the time to buy, also before a pause.
     fn admissions(&self, end: Timestamp) -> impl Iterator<Item = (Timestamp, u64)> {
         let window = before(end, WINDOW_MS + GRACE_MS)..before(end, GRACE_MS);
-        let interrupted = self
-            .paused_at
-            .map_or_default(|at| before(at, GRACE_MS)..at.plus_ms(1));
+        let interrupted = self.paused_at.map_or_default(|at| before(at, GRACE_MS)..at.plus_ms(1));
         let admissions = self.history.iter().map(|(at, it)| (*at, it.admitted));
         admissions.filter(move |(at, n)| *n > 0 && window.contains(at) && !interrupted.contains(at))
     }
@@ -95,9 +93,7 @@ impl Observed {
     fn stall(&self, end: Timestamp) -> Option<TroubleCause> {
         let recent = self.since(before(end, WINDOW_MS));
         // This needs no waiting room, and holds also when the declined buyers have reserved all tickets.
-        if recent.declined >= PEOPLE_MIN
-            && is_few(recent.authorized, recent.authorized + recent.declined)
-        {
+        if recent.declined >= PEOPLE_MIN && is_few(recent.authorized, recent.authorized + recent.declined) {
             return Some(TroubleCause::DeclinedPayments);
         }
         let from = before(end, WINDOW_MS + GRACE_MS);
@@ -109,8 +105,7 @@ impl Observed {
             && admitted >= PEOPLE_MIN
             && end.since_ms(first) >= WINDOW_MS
             && is_few(all.paid, admitted);
-        let is_declined =
-            recent.declined > recent.authorized && !is_few(recent.declined, all.reserved);
+        let is_declined = recent.declined > recent.authorized && !is_few(recent.declined, all.reserved);
         let has_few_reservations = is_few(all.reserved, admitted);
         // After a repair, reservations recover before payments do.
         let latest = self.since(before(end, GRACE_MS));

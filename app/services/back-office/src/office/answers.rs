@@ -17,9 +17,7 @@ use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use sale::orders::answers::names::{holder_of, of_holders};
 use sale::orders::answers::stored::{answers_of, save_answers};
-use sale::orders::answers::{
-    StoredAnswers, apply_answers, catch_up_with_people, open_order, seats, view,
-};
+use sale::orders::answers::{StoredAnswers, apply_answers, catch_up_with_people, open_order, seats, view};
 use sale::orders::corrections::report_correction;
 use sale::orders::find_visible;
 use sale::orders::own_sale::may_hand_out;
@@ -35,9 +33,7 @@ pub async fn change(
     let (found, record) = find_visible(context, id, &caller, Task::Counter, true).await?;
     let may_change = may_hand_out(context, &caller, Task::Customers, &record, found.id());
     if !may_change.await? {
-        return Err(context
-            .rights(&caller)
-            .refusal(people::HouseId(record.organizer)));
+        return Err(context.rights(&caller).refusal(people::HouseId(record.organizer)));
     }
     let order = open_order(&found)?;
     if matches!(order.phase(), OrderPhase::Refunding | OrderPhase::Refunded) {
@@ -105,12 +101,7 @@ impl Change {
         })
     }
 
-    async fn save(
-        &self,
-        context: &Context,
-        record: &EventRecord,
-        order: &Order,
-    ) -> Result<(), Problem> {
+    async fn save(&self, context: &Context, record: &EventRecord, order: &Order) -> Result<(), Problem> {
         for (holder, answers) in &self.by_holder {
             save_answers(context, record, *holder, order.id, answers).await?;
         }

@@ -21,11 +21,7 @@ use sale::outflows::Cleared;
 type Owed = BTreeMap<Option<OfficeWay>, Money>;
 
 /// The id by which the ledger recognizes a repetition. Never 0.
-pub(crate) fn request_id(
-    context: &Context,
-    caller: &Caller,
-    RequestKey { key, .. }: RequestKey,
-) -> u64 {
+pub(crate) fn request_id(context: &Context, caller: &Caller, RequestKey { key, .. }: RequestKey) -> u64 {
     let id = match key {
         Some(key) => id_of_key("usher booking 1", caller.person.0, &key),
         None => context.random_id(),
@@ -37,11 +33,7 @@ pub(crate) fn request_id(
 ///
 /// # Errors
 /// `FIELD_INVALID` at `field` if it names another currency than the event's.
-pub(crate) fn amount_in(
-    record: &EventRecord,
-    field: &str,
-    price: &ExpectedPrice,
-) -> Result<Money, Problem> {
+pub(crate) fn amount_in(record: &EventRecord, field: &str, price: &ExpectedPrice) -> Result<Money, Problem> {
     let own = currency(record);
     if price.currency.as_ref().is_none_or(|named| *named == own) {
         Ok(Money(price.amount))
@@ -94,12 +86,7 @@ pub(crate) async fn book(
     })
 }
 
-pub(crate) fn part(
-    record: &EventRecord,
-    method: &'static str,
-    amount: Money,
-    state: &'static str,
-) -> RefundPart {
+pub(crate) fn part(record: &EventRecord, method: &'static str, amount: Money, state: &'static str) -> RefundPart {
     RefundPart {
         method: method.into(),
         amount: Price::of(record, amount.0),
@@ -108,11 +95,7 @@ pub(crate) fn part(
 }
 
 /// The amounts that these postings send to the provider, pay from tills, and grant as credit. The parts of tills get `till_state`.
-pub(crate) fn parts(
-    record: &EventRecord,
-    posted: &Totals,
-    till_state: &'static str,
-) -> Vec<RefundPart> {
+pub(crate) fn parts(record: &EventRecord, posted: &Totals, till_state: &'static str) -> Vec<RefundPart> {
     let pending = -posted.balance(Account::PendingRefunds);
     let tills = OfficeWay::ALL.map(|way| {
         let paid = posted.sum(|flow| flow.credit.till().is_some_and(|till| till.way == way));
@@ -127,12 +110,7 @@ pub(crate) fn parts(
 }
 
 /// The newest debts of an order, up to `amount`. Postings do not name the payment method of a debt.
-pub(super) fn latest_debts(
-    ledger: &Ledger,
-    record: &EventRecord,
-    order: &Order,
-    mut amount: Money,
-) -> Vec<RefundPart> {
+pub(super) fn latest_debts(ledger: &Ledger, record: &EventRecord, order: &Order, mut amount: Money) -> Vec<RefundPart> {
     let mut debts = ledger.debts_of(order);
     debts.sort_by_key(|debt| debt.since);
     let mut owed = Owed::new();

@@ -47,17 +47,14 @@ fn list_of(event: EventId) -> BuyerId {
 /// The people's store is not available, or its outbox is full. The order must stay open until a later call succeeds.
 pub async fn record_cancelled_reservation(context: &Context, id: OrderId) -> Result<(), Problem> {
     let order = context.read(id.home(), |ledger, _| ledger.order(id).cloned())?;
-    let is_reservation =
-        |order: &Order| order.is_reservation() && order.phase() == OrderPhase::Held;
+    let is_reservation = |order: &Order| order.is_reservation() && order.phase() == OrderPhase::Held;
     let Some(order) = order.filter(is_reservation) else {
         return Ok(());
     };
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(SYSTEM, deadline).await?;
     let list = list_of(order.event);
-    let is_listed = read_people(&*context.backend, |people, _| {
-        people.order_file(list, id).is_some()
-    });
+    let is_listed = read_people(&*context.backend, |people, _| people.order_file(list, id).is_some());
     // The event was deleted if the catalogue lacks it now.
     let Some(record) = context.backend.event(order.event).filter(|_| !is_listed) else {
         return Ok(());
@@ -85,11 +82,7 @@ pub async fn record_cancelled_reservation(context: &Context, id: OrderId) -> Res
     Ok(())
 }
 
-async fn mail_cancellation(
-    context: &Context,
-    record: &EventRecord,
-    order: &Order,
-) -> Result<(), Problem> {
+async fn mail_cancellation(context: &Context, record: &EventRecord, order: &Order) -> Result<(), Problem> {
     let profile = recipient_of(context, order.buyer, order.id)?;
     let Some(profile) = profile.filter(|_| context.config.shop.sends_mail) else {
         return Ok(());
@@ -111,11 +104,7 @@ async fn mail_cancellation(
             t.opening.to_owned(),
         );
         let mut closing = vec![fill(t.seats, &[&words.seats(), &order_name(order.id)])];
-        closing.extend(
-            order
-                .is_by_bank_transfer()
-                .then(|| t.already_sent.to_owned()),
-        );
+        closing.extend(order.is_by_bank_transfer().then(|| t.already_sent.to_owned()));
         let closing = closing.into_iter().map(Block::Text).collect();
         notice(context, &words, opening, closing)
     };
@@ -139,10 +128,7 @@ async fn mail_cancellation(
 }
 
 /// The reservations that the cancellation of an event has ended, those without an email address first.
-pub(crate) fn ended_reservations(
-    context: &Context,
-    record: &EventRecord,
-) -> Result<Vec<EndedReservation>, Problem> {
+pub(crate) fn ended_reservations(context: &Context, record: &EventRecord) -> Result<Vec<EndedReservation>, Problem> {
     let listed: Vec<(OrderId, Note, Vec<Note>)> = read_people(&*context.backend, |people, _| {
         let files = people.order_files_of(list_of(record.plan.event));
         let entries = files.filter_map(|(order, file)| {

@@ -35,10 +35,7 @@ pub(super) async fn move_tickets(
     order: &Order,
     next: Option<&Address>,
 ) -> Result<bool, Problem> {
-    let is_over = record
-        .details
-        .over_at()
-        .is_some_and(|end| end <= context.backend.now());
+    let is_over = record.details.over_at().is_some_and(|end| end <= context.backend.now());
     if order.phase() != OrderPhase::Paid || is_over {
         return Ok(false);
     }
@@ -54,10 +51,7 @@ pub(super) async fn move_tickets(
     context.catch_up_event(&record.plan).await?;
     let mut unused = unused_by_holder(context, order)?;
     unused.retain(|holder, _| *holder == order.buyer || moves && Some(*holder) == present);
-    let staying = unused
-        .remove(&to)
-        .filter(|_| were_misdirected)
-        .unwrap_or_default();
+    let staying = unused.remove(&to).filter(|_| were_misdirected).unwrap_or_default();
     for ticket in &staying {
         renew(context, *ticket).await?;
     }
@@ -71,42 +65,25 @@ pub(super) async fn move_tickets(
 }
 
 /// Moves the tickets of an order that had its corrected address before it had tickets, and emails them.
-pub(crate) async fn follow(
-    context: &Context,
-    record: &EventRecord,
-    order: OrderId,
-) -> Result<(), Problem> {
+pub(crate) async fn follow(context: &Context, record: &EventRecord, order: OrderId) -> Result<(), Problem> {
     let FoundOrder::Open(order) = find(context, order, true).await? else {
         return Ok(());
     };
-    context
-        .backend
-        .catch_up(SYSTEM, context.config.limits.deadline)
-        .await?;
+    context.backend.catch_up(SYSTEM, context.config.limits.deadline).await?;
     if let Some(address) = corrected_recipient(context, &order)?
         && move_tickets(context, record, &order, Some(&address)).await?
     {
-        commit(
-            context,
-            order.id.home(),
-            Command::SendTickets { order: order.id },
-        )
-        .await?;
+        commit(context, order.id.home(), Command::SendTickets { order: order.id }).await?;
     }
     Ok(())
 }
 
-fn unused_by_holder(
-    context: &Context,
-    order: &Order,
-) -> Result<BTreeMap<BuyerId, Vec<TicketId>>, Problem> {
+fn unused_by_holder(context: &Context, order: &Order) -> Result<BTreeMap<BuyerId, Vec<TicketId>>, Problem> {
     let mut unused = BTreeMap::<_, Vec<_>>::new();
     for id in order.tickets() {
         let holder = context.read(id.shard(), |ledger, _| {
             let Some(ticket) = ledger.tickets().get(id) else {
-                return Err(
-                    Problem::new(Code::NOT_READY, "the tickets are being issued").retry_after_s(1),
-                );
+                return Err(Problem::new(Code::NOT_READY, "the tickets are being issued").retry_after_s(1));
             };
             let scans = ledger.tickets().scans(&ticket);
             let is_used = scans
@@ -122,11 +99,7 @@ fn unused_by_holder(
 }
 
 /// Stores the name and the language of the order for the owner of `address`.
-async fn enter_customer(
-    context: &Context,
-    order: &Order,
-    address: &Address,
-) -> Result<(), Problem> {
+async fn enter_customer(context: &Context, order: &Order, address: &Address) -> Result<(), Problem> {
     let entered = context.order_profile(order.buyer, order.id)?;
     let language = entered.as_ref().map(|it| it.language).unwrap_or_default();
     let mut profile = Profile::new(address.to_string(), language);
@@ -136,10 +109,7 @@ async fn enter_customer(
         order: order.id,
         profile: context.seal_profile(&profile),
     };
-    context
-        .store_for(order.event, None, command)
-        .await
-        .map(drop)
+    context.store_for(order.event, None, command).await.map(drop)
 }
 
 /// Gives tickets another holder and new codes, and ends their listings for resale. `tickets` is not empty.
@@ -159,9 +129,7 @@ pub(crate) async fn give(
     }
     let shards: BTreeSet<_> = tickets.iter().map(|ticket| ticket.shard()).collect();
     for shard in shards {
-        context
-            .introduce(&record.plan, Claimant::Person(to), shard)
-            .await?;
+        context.introduce(&record.plan, Claimant::Person(to), shard).await?;
     }
     let (shard, tickets) = (tickets[0].shard(), tickets.to_vec());
     commit(context, shard, Command::GiveTickets { tickets, from, to }).await?;

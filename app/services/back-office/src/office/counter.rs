@@ -77,8 +77,7 @@ pub async fn reserve(
     let found: FoundOrder = wait_until_held(context, order, buyer).await?;
     let mut names = request.names;
     // Without an address, the customer is found by the name on the tickets.
-    if let (Some(name), None, FoundOrder::Open(order)) = (&customer.name, customer.person(), &found)
-    {
+    if let (Some(name), None, FoundOrder::Open(order)) = (&customer.name, customer.person(), &found) {
         names.resize(order.seat_count().into(), name.clone());
     }
     // A buyer may have corrected the names of a paid order since.

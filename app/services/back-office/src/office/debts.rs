@@ -31,11 +31,7 @@ pub(crate) struct OrderDebt {
 }
 
 /// The debts of the caller's events, oldest first. An event with debts is never archived.
-pub async fn list(
-    context: &Context,
-    caller: Caller,
-    chosen: ChosenHouse,
-) -> Result<DebtList, Problem> {
+pub async fn list(context: &Context, caller: Caller, chosen: ChosenHouse) -> Result<DebtList, Problem> {
     let rights = context.rights(&caller);
     let owned = context.clone();
     let collect = move || {
@@ -53,8 +49,7 @@ pub async fn list(
         }
         debts.sort_unstable_by_key(|(debt, _)| (debt.since, debt.order));
         let listed = debts.iter().take(DEBTS_MAX);
-        let listed = listed
-            .map(|(debt, record)| view(&owned, debt, record, rights.may(Task::People, record)));
+        let listed = listed.map(|(debt, record)| view(&owned, debt, record, rights.may(Task::People, record)));
         let totals = totals.into_iter();
         Ok(DebtList {
             debts: listed.collect(),
@@ -70,14 +65,9 @@ pub async fn list(
     context.calculations.run(None, collect).await?
 }
 
-pub(crate) fn of_event(
-    context: &Context,
-    shard: ShardId,
-    record: &EventRecord,
-) -> Result<Vec<OrderDebt>, Problem> {
-    let orders: Vec<OrderId> = context.read(shard, |ledger, _| {
-        ledger.orders_with_debts(record.plan.event).collect()
-    })?;
+pub(crate) fn of_event(context: &Context, shard: ShardId, record: &EventRecord) -> Result<Vec<OrderDebt>, Problem> {
+    let orders: Vec<OrderId> =
+        context.read(shard, |ledger, _| ledger.orders_with_debts(record.plan.event).collect())?;
     let mut debts = Vec::with_capacity(orders.len());
     for part in orders.chunks(ORDERS_PER_READ) {
         context.read(shard, |ledger, _| {
@@ -109,11 +99,7 @@ fn view(context: &Context, debt: &OrderDebt, record: &EventRecord, with_name: bo
         event: record.name.clone(),
         customer: customer.flatten().map(Contact::called),
         amount: Price::of(record, debt.amount.0),
-        methods: debt
-            .ways
-            .iter()
-            .map(|way| method_name(*way).into())
-            .collect(),
+        methods: debt.ways.iter().map(|way| method_name(*way).into()).collect(),
         since: text::time(debt.since),
         suspended: debt.is_suspended,
     }

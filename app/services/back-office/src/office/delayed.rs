@@ -17,11 +17,7 @@ use super::new_codes::{renew, send_to_all, send_to_holders};
 use crate::lists::source;
 
 /// Replaces the codes of an order whose tickets are withheld, and tells their holders when the new ones arrive.
-pub(crate) async fn recall(
-    context: &Context,
-    record: &EventRecord,
-    order: &Order,
-) -> Result<(), Problem> {
+pub(crate) async fn recall(context: &Context, record: &EventRecord, order: &Order) -> Result<(), Problem> {
     context.catch_up_event(&record.plan).await?;
     for ticket in order.tickets() {
         renew(context, ticket).await?;
@@ -31,18 +27,11 @@ pub(crate) async fn recall(
 
 /// Moves the emails with delayed tickets after a change of the event's times. A repetition continues.
 pub(crate) async fn reschedule(context: &Context, event: EventId) -> Result<(), Problem> {
-    context
-        .backend
-        .catch_up(SYSTEM, context.config.limits.deadline)
-        .await?;
+    context.backend.catch_up(SYSTEM, context.config.limits.deadline).await?;
     let record = context.event(event)?;
     let mut orders = source::orders(context, &record)?;
     read_people(&*context.backend, |people, _| {
-        orders.retain(|id| {
-            people
-                .order_review(*id)
-                .is_some_and(|it| it.delivery.is_some())
-        });
+        orders.retain(|id| people.order_review(*id).is_some_and(|it| it.delivery.is_some()));
     });
     for id in orders {
         if let Some(order) = paid(context, id)? {
@@ -69,11 +58,7 @@ fn paid(context: &Context, id: OrderId) -> Result<Option<Order>, Problem> {
     Ok(order.filter(|order| order.phase() == OrderPhase::Paid))
 }
 
-async fn reschedule_order(
-    context: &Context,
-    record: &EventRecord,
-    order: &Order,
-) -> Result<(), Problem> {
+async fn reschedule_order(context: &Context, record: &EventRecord, order: &Order) -> Result<(), Problem> {
     let review = read_people(&*context.backend, |people, _| people.order_review(order.id));
     let times = review.and_then(|it| it.delivery).zip(delivery_time(record));
     let Some((scheduled, at)) = times.filter(|(scheduled, at)| scheduled != at) else {
@@ -91,8 +76,5 @@ async fn reschedule_order(
         delivery: Some(at),
         until: answers_kept_until(record, now),
     };
-    context
-        .store_for(order.event, None, command)
-        .await
-        .map(drop)
+    context.store_for(order.event, None, command).await.map(drop)
 }

@@ -52,14 +52,7 @@ pub async fn find(
     let rights = context.rights(&caller);
     let is_own = rights.event_filter(Task::Customers, chosen);
     let text = query.text.map(|text| text.trim().to_owned());
-    let mut found = Box::pin(everywhere(
-        context,
-        index,
-        text.clone(),
-        &is_own,
-        Sight::Customers,
-    ))
-    .await;
+    let mut found = Box::pin(everywhere(context, index, text.clone(), &is_own, Sight::Customers)).await;
     if let Ok(found) = &mut found
         && text.as_deref().and_then(named::order_number).is_some()
     {
@@ -118,15 +111,7 @@ async fn everywhere(
     for archived in &candidates.events {
         let archive = context.in_archive(archived).await?;
         let (index, text) = (index.clone(), text.clone());
-        let search = move || {
-            Search::run(
-                &archive,
-                &index,
-                archive.backend.events(),
-                text.as_deref(),
-                sight,
-            )
-        };
+        let search = move || Search::run(&archive, &index, archive.backend.events(), text.as_deref(), sight);
         let (of_event, _) = context.calculations.run(None, search).await??;
         found.orders.extend(of_event.orders);
         if of_event.more || found.orders.len() > ORDERS_MAX {
@@ -136,10 +121,7 @@ async fn everywhere(
         }
     }
     if found.orders.is_empty() && !candidates.is_indexed {
-        return Err(Problem::new(
-            Code::NOT_READY,
-            "this node is still indexing the archive",
-        ));
+        return Err(Problem::new(Code::NOT_READY, "this node is still indexing the archive"));
     }
     found.more |= candidates.has_more || !candidates.is_indexed;
     Ok(found)
@@ -247,8 +229,7 @@ impl Search<'_> {
         }
         let people = find_people(context, self.index, text, &wanted);
         self.keys = named::archive_keys(context, text);
-        self.keys
-            .extend(people.ids().iter().copied().map(ArchiveKey::person));
+        self.keys.extend(people.ids().iter().copied().map(ArchiveKey::person));
         self.find_holders(&people)?;
         let candidates = orders.iter().chain(self.holders.keys()).copied();
         let mut found = self.ranked(candidates.collect::<BTreeSet<_>>())?;
@@ -270,9 +251,7 @@ impl Search<'_> {
         for (rank, id) in &mut found {
             if !orders.contains(id) && !has_number(*id) {
                 let holders = self.holders.get(id).into_iter().flatten();
-                let matches = holders
-                    .chain(buyers.get(id))
-                    .filter_map(|it| people.match_of(*it));
+                let matches = holders.chain(buyers.get(id)).filter_map(|it| people.match_of(*it));
                 rank.0 = matches.min().unwrap_or(Match::Prefix);
             }
         }
@@ -307,11 +286,7 @@ impl Search<'_> {
     }
 
     /// Reads an order that is not closed, or an expired reservation.
-    fn read<T>(
-        &self,
-        id: OrderId,
-        read: impl Fn(&Order, OrderPhase) -> T,
-    ) -> Result<Option<T>, Problem> {
+    fn read<T>(&self, id: OrderId, read: impl Fn(&Order, OrderPhase) -> T) -> Result<Option<T>, Problem> {
         let open = self.context.read(id.home(), |ledger, _| {
             ledger.order(id).map(|order| read(order, order.phase()))
         })?;
@@ -349,10 +324,7 @@ impl Search<'_> {
     }
 
     /// Those of the orders that the caller may see.
-    fn ranked(
-        &self,
-        orders: impl IntoIterator<Item = OrderId>,
-    ) -> Result<Vec<(Rank, OrderId)>, Problem> {
+    fn ranked(&self, orders: impl IntoIterator<Item = OrderId>) -> Result<Vec<(Rank, OrderId)>, Problem> {
         let mut found = Vec::new();
         for id in orders {
             let event = self.read(id, |order, _| order.event)?;
@@ -379,25 +351,20 @@ impl Search<'_> {
         let mut orders = Vec::with_capacity(found.len());
         for (_, id) in found {
             let order = self.read(id, |order, phase| (order.clone(), phase))?;
-            orders.extend(
-                order
-                    .and_then(|(order, phase)| self.view(&order, phase))
-                    .transpose()?,
-            );
+            orders.extend(order.and_then(|(order, phase)| self.view(&order, phase)).transpose()?);
         }
         Ok(FoundOrders { orders, more })
     }
 
     fn view(&self, order: &Order, phase: OrderPhase) -> Option<Result<FoundOrder, Problem>> {
         let (state, record) = (self.context, self.events.get(&order.event)?);
-        let Contact { name, email } =
-            order_contact(state, order.buyer, order.id).unwrap_or_else(|| {
-                let answers = answers_of(state, order.buyer, order.id).ok();
-                Contact {
-                    name: answers.and_then(|answers| answers.any_name(record)),
-                    email: String::new(),
-                }
-            });
+        let Contact { name, email } = order_contact(state, order.buyer, order.id).unwrap_or_else(|| {
+            let answers = answers_of(state, order.buyer, order.id).ok();
+            Contact {
+                name: answers.and_then(|answers| answers.any_name(record)),
+                email: String::new(),
+            }
+        });
         let (name, email) = match self.sight {
             Sight::Customers => (name, email),
             Sight::Numbers => (None, String::new()),
@@ -440,10 +407,7 @@ pub(crate) fn seat_names(places: &Places<'_>, order: &Order) -> Vec<String> {
             LegSeats::Standing(count) => {
                 let left = u16::from(*count) - returned.count();
                 if left > 0 {
-                    names.push(format!(
-                        "{left} × {}",
-                        places.record().section_name(leg.section)
-                    ));
+                    names.push(format!("{left} × {}", places.record().section_name(leg.section)));
                 }
             }
         }

@@ -28,17 +28,11 @@ pub(super) struct Candidates {
 
 impl Candidates {
     /// Those of `events` that have one of the keys.
-    pub async fn find(
-        context: &Context,
-        keys: Vec<ArchiveKey>,
-        mut events: Vec<Arc<ArchivedEvent>>,
-    ) -> Self {
+    pub async fn find(context: &Context, keys: Vec<ArchiveKey>, mut events: Vec<Arc<ArchivedEvent>>) -> Self {
         let found = context.backend.find_archived(keys, INDEX_WAIT).await;
         // The index has no hits for an event that was restored meanwhile.
         let are_archived = read_catalogue(&*context.backend, |catalogue| {
-            events
-                .iter()
-                .all(|it| catalogue.archive().event(it.event).is_some())
+            events.iter().all(|it| catalogue.archive().event(it.event).is_some())
         });
         let hits: BTreeSet<EventId> = found.hits.iter().map(|(_, event)| *event).collect();
         events.retain(|archived| hits.contains(&archived.event));

@@ -10,8 +10,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use api_types::batches::{
-    GUESTS_MAX, GuestListAnswer, GuestListRequest, GuestOrderResult, GuestRequest,
-    TICKETS_PER_GUEST_MAX,
+    GUESTS_MAX, GuestListAnswer, GuestListRequest, GuestOrderResult, GuestRequest, TICKETS_PER_GUEST_MAX,
 };
 use api_types::imports::{GuestListPreview, ImportQuery};
 use api_types::office::{OfficePayRequest, OfficeRequest};
@@ -49,11 +48,7 @@ use crate::list_import::{Choices, ListKind, guests};
 pub const REQUEST_BYTES_MAX: usize = 1 << 20;
 
 /// The event for which the caller may issue complimentary tickets.
-pub async fn authorize(
-    context: &Context,
-    caller: &Caller,
-    event_id: &str,
-) -> Result<Arc<EventRecord>, Problem> {
+pub async fn authorize(context: &Context, caller: &Caller, event_id: &str) -> Result<Arc<EventRecord>, Problem> {
     let record = context.event_to_change(parse_event_id(event_id)?).await?;
     context.require(caller, Task::Orders, &record)?;
     Ok(record)
@@ -134,10 +129,7 @@ fn validate_guests(context: &Context, guests: &[GuestRequest]) -> Result<(), Pro
         }
     }
     if holders(guests).count() > GUESTS_MAX {
-        return Err(Problem::field(
-            "guests",
-            format!("at most {GUESTS_MAX} tickets"),
-        ));
+        return Err(Problem::field("guests", format!("at most {GUESTS_MAX} tickets")));
     }
     Ok(())
 }
@@ -181,9 +173,7 @@ fn sections(record: &EventRecord, names: &[String]) -> Result<Sections, Problem>
     at_most("sections", names.len(), SECTIONS_PER_EVENT_MAX)?;
     let mut sections = Sections::default();
     for (number, name) in names.iter().enumerate() {
-        let unknown = || {
-            Problem::new(Code::SECTION_UNKNOWN, "no such section").at(format!("sections[{number}]"))
-        };
+        let unknown = || Problem::new(Code::SECTION_UNKNOWN, "no such section").at(format!("sections[{number}]"));
         let section = record.section_no(name).ok_or_else(unknown)?;
         match record.plan.section(section).ok_or_else(unknown)?.layout {
             Layout::Seated(_) => sections.seated.push(name.clone()),
@@ -200,8 +190,7 @@ pub fn groups(guests: &[GuestRequest]) -> Vec<Range<usize>> {
     for at in 0..guests.len() {
         let has_room = |group: &&mut Range<usize>| {
             let joined = &guests[group.start..=at];
-            joined.iter().all(|guest| guest.email.is_none())
-                && holders(joined).count() <= SEATS_PER_LEG_MAX
+            joined.iter().all(|guest| guest.email.is_none()) && holders(joined).count() <= SEATS_PER_LEG_MAX
         };
         match groups.last_mut().filter(has_room) {
             Some(group) => group.end += 1,
@@ -234,13 +223,8 @@ impl GuestList<'_> {
             received: None,
         };
         let id = &order.order_id;
-        let PayOutcome::Paid { .. } =
-            pay::record(context, caller, self.audit.clone(), id, free).await?
-        else {
-            return Err(Problem::new(
-                Code::OUTCOME_UNKNOWN,
-                "the tickets are being issued",
-            ));
+        let PayOutcome::Paid { .. } = pay::record(context, caller, self.audit.clone(), id, free).await? else {
+            return Err(Problem::new(Code::OUTCOME_UNKNOWN, "the tickets are being issued"));
         };
         let (paid, _) = find_visible(context, id, &caller, Task::Orders, false).await?;
         Ok(order_view(&Places::of(context, self.record)?, &paid, false))
@@ -252,12 +236,7 @@ impl GuestList<'_> {
         let (context, caller) = (self.context, self.caller);
         let (key, request) = (self.order_key(&group), self.reservation(group.clone())?);
         let hash = |part: &[u8]| idempotency::hash(&context.config.idempotency_key, &[part]);
-        let position = json!([
-            "guest list",
-            text::id(self.record.plan.event.0),
-            self.key,
-            group.start
-        ]);
+        let position = json!(["guest list", text::id(self.record.plan.event.0), self.key, group.start]);
         let binding = KeyBinding {
             caller: hash(&caller.person.0.to_be_bytes()),
             key: hash(position.to_string().as_bytes()),
@@ -281,9 +260,7 @@ impl GuestList<'_> {
     fn order_key(&self, group: &Range<usize>) -> String {
         let request = &self.request;
         let (guests, seats) = (&request.guests[group.clone()], self.seats(group));
-        let guests: Vec<_> = holders(guests)
-            .map(|guest| (&guest.name, &guest.email))
-            .collect();
+        let guests: Vec<_> = holders(guests).map(|guest| (&guest.name, &guest.email)).collect();
         let content = json!([self.key, group.start, guests, seats, request.sections]);
         let id = id_of_key("usher guests 1", self.caller.person.0, &content.to_string());
         text::id(id)
@@ -292,9 +269,7 @@ impl GuestList<'_> {
     /// `None` if the list names no seats.
     fn seats(&self, group: &Range<usize>) -> Option<&[String]> {
         let before = |guest: usize| holders(&self.request.guests[..guest]).count();
-        self.request
-            .seat_ids
-            .get(before(group.start)..before(group.end))
+        self.request.seat_ids.get(before(group.start)..before(group.end))
     }
 
     fn reservation(&self, group: Range<usize>) -> Result<OfficeRequest, Problem> {
@@ -340,9 +315,7 @@ impl GuestList<'_> {
         let has_room = |section: &&SectionNo| {
             let places = match self.record.details.area_of(**section) {
                 Some(area) => office_places(area, &counts),
-                None => counts
-                    .get(usize::from(section.0))
-                    .map_or(0, |it| it.available),
+                None => counts.get(usize::from(section.0)).map_or(0, |it| it.available),
             };
             places >= count.into()
         };

@@ -30,18 +30,13 @@ pub(super) fn by_id_or_code(context: &Context, text: &str) -> Result<Option<Orde
     let exists = |shard: ShardId| (1..=shards).contains(&shard.0);
     if let Some(id) = text::parse_order(text).filter(|id| exists(id.home()))
         && context.read(id.home(), |ledger, _| {
-            ledger
-                .order(id)
-                .or(ledger.expired_reservation(id))
-                .is_some()
+            ledger.order(id).or(ledger.expired_reservation(id)).is_some()
         })?
     {
         return Ok(Some(id));
     }
     let ticket = match context.ticket_keys.reader().read(text) {
-        Code::Signed {
-            ticket, revision, ..
-        } => Some(context.code_ids.ticket(ticket, revision)),
+        Code::Signed { ticket, revision, .. } => Some(context.code_ids.ticket(ticket, revision)),
         Code::Short(_) => match typed_code(text).filter(|_| !context.is_archive()) {
             Some(code) => ticket_with(context, code)?,
             None => text::parse_ticket(text),
@@ -58,9 +53,7 @@ pub(super) fn by_id_or_code(context: &Context, text: &str) -> Result<Option<Orde
 /// The keys under which the archive has the order that a text names. Typed codes are not indexed.
 pub(super) fn archive_keys(context: &Context, text: &str) -> Vec<ArchiveKey> {
     let ticket = match context.ticket_keys.reader().read(text) {
-        Code::Signed {
-            ticket, revision, ..
-        } => Some(context.code_ids.ticket(ticket, revision)),
+        Code::Signed { ticket, revision, .. } => Some(context.code_ids.ticket(ticket, revision)),
         Code::Short(_) => text::parse_ticket(text),
     };
     let keys = [
@@ -73,8 +66,7 @@ pub(super) fn archive_keys(context: &Context, text: &str) -> Vec<ArchiveKey> {
 
 /// A name of 16 letters could be read as a code too, and to look at every ticket is slow.
 pub fn typed_code(text: &str) -> Option<ShortCode> {
-    let is_code =
-        text.contains(|letter: char| letter.is_ascii_digit()) || text.matches('-').count() > 2;
+    let is_code = text.contains(|letter: char| letter.is_ascii_digit()) || text.matches('-').count() > 2;
     let code = ShortCode::parse(text).or_else(|| Some(typed_with_digits(text)?.0));
     code.filter(|_| is_code)
 }
@@ -116,9 +108,7 @@ pub struct SeatName {
 impl SeatName {
     /// Reads the words of `F 12`, `f12`, `Stalls 3 12` or `row 3, seat 12`.
     pub fn read(words: &[String]) -> Option<Self> {
-        let words = words
-            .iter()
-            .filter(|word| !FILLERS.contains(&word.as_str()));
+        let words = words.iter().filter(|word| !FILLERS.contains(&word.as_str()));
         let mut block: Vec<String> = words.cloned().collect();
         let mut seat = block.pop()?;
         let row = match seat.find(|letter: char| letter.is_ascii_digit())? {

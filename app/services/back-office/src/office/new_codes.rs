@@ -13,11 +13,7 @@ use sale::mails::outbox::queue_tickets;
 use sale::tickets::show::REVISIONS_MAX;
 
 /// Returns when the local replica has applied the command.
-pub(crate) async fn commit(
-    context: &Context,
-    shard: ShardId,
-    command: Command,
-) -> Result<(), Problem> {
+pub(crate) async fn commit(context: &Context, shard: ShardId, command: Command) -> Result<(), Problem> {
     let (backend, deadline) = (&context.backend, context.config.limits.deadline);
     let committed = backend.propose(shard, command, deadline).await?;
     committed.outcome.map_err(rejections::problem)?;
@@ -26,29 +22,17 @@ pub(crate) async fn commit(
 
 /// Replaces the code that the local replica has of a valid ticket.
 pub(crate) async fn renew(context: &Context, ticket: TicketId) -> Result<(), Problem> {
-    let from = context.read(ticket.shard(), |ledger, _| {
-        ledger.tickets().revision(ticket)
-    })?;
+    let from = context.read(ticket.shard(), |ledger, _| ledger.tickets().revision(ticket))?;
     if renewals(from) >= REVISIONS_MAX {
         let detail = format!("a ticket has had {REVISIONS_MAX} new codes");
         return Err(Problem::new(Code::NEW_CODES_MAX, detail));
     }
-    commit(
-        context,
-        ticket.shard(),
-        Command::RenewTicket { ticket, from },
-    )
-    .await
+    commit(context, ticket.shard(), Command::RenewTicket { ticket, from }).await
 }
 
 /// Emails the buyer and every other holder their tickets of a paid order.
 pub(crate) async fn send_to_all(context: &Context, order: &Order) -> Result<(), Problem> {
-    commit(
-        context,
-        order.id.home(),
-        Command::SendTickets { order: order.id },
-    )
-    .await?;
+    commit(context, order.id.home(), Command::SendTickets { order: order.id }).await?;
     send_to_holders(context, order).await
 }
 

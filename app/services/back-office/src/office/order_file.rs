@@ -24,9 +24,7 @@ use people::address::Address;
 use people::secrets::Purpose;
 use people::{Note, OrderFile, PeopleCommand};
 use sale::orders::corrections::report_correction;
-use sale::orders::recipient::{
-    MailTo, open_mail_to, order_file_of, own_address, stored_mail_to, unreadable,
-};
+use sale::orders::recipient::{MailTo, open_mail_to, order_file_of, own_address, stored_mail_to, unreadable};
 use sale::orders::{FoundOrder, answers_kept_until, find_visible};
 
 use super::corrected_address::move_tickets;
@@ -50,10 +48,7 @@ pub async fn add_note(
         Problem::field("text", detail)
     })?;
     let order = found.id();
-    context
-        .backend
-        .catch_up(SYSTEM, context.config.limits.deadline)
-        .await?;
+    context.backend.catch_up(SYSTEM, context.config.limits.deadline).await?;
     let id_of = |key: &str| id_of_key("usher note 1", caller.person.0, key);
     let key = read_people(&*context.backend, |people, _| {
         let file = people.order_file(found.buyer(), order);
@@ -74,9 +69,7 @@ pub async fn add_note(
         until: answers_kept_until(&record, context.backend.now()),
     };
     let entry = audit.entry(context, "order.note", text::id(order.0));
-    context
-        .store_for(found.event(), Some(entry), command)
-        .await?;
+    context.store_for(found.event(), Some(entry), command).await?;
     Ok(NoteView { text: note })
 }
 
@@ -97,9 +90,7 @@ pub async fn remove_note(
         note: text::parse_id(note).ok_or_else(unknown)?,
     };
     let entry = audit.entry(context, "order.note_delete", text::id(order.0));
-    context
-        .store_for(found.event(), Some(entry), command)
-        .await?;
+    context.store_for(found.event(), Some(entry), command).await?;
     Ok(())
 }
 
@@ -127,9 +118,7 @@ pub async fn set_mail_to(
     let address = seal_mail_to(context, &found, typed.as_ref(), request.language).await?;
     // First, so that a repeated request still finds the wrong address.
     let has_new_codes = match &found {
-        FoundOrder::Open(order) => {
-            Box::pin(move_tickets(context, &record, order, typed.as_ref())).await?
-        }
+        FoundOrder::Open(order) => Box::pin(move_tickets(context, &record, order, typed.as_ref())).await?,
         FoundOrder::Closed(_) => false,
     };
     let command = PeopleCommand::SetMailTo {
@@ -139,9 +128,7 @@ pub async fn set_mail_to(
         until: answers_kept_until(&record, context.backend.now()),
     };
     let entry = audit.entry(context, "order.mail_address", text::id(order.0));
-    context
-        .store_for(found.event(), Some(entry), command)
-        .await?;
+    context.store_for(found.event(), Some(entry), command).await?;
     report_correction(context, order).await?;
     if has_new_codes {
         commit(context, order.home(), Command::SendTickets { order }).await?;
@@ -189,11 +176,7 @@ pub(super) fn open_note(context: &Context, sealed: &[u8]) -> Result<String, Prob
     note.ok_or_else(unreadable)
 }
 
-pub(super) fn mail_to_view(
-    context: &Context,
-    found: &FoundOrder,
-    file: &OrderFile,
-) -> Result<MailToView, Problem> {
+pub(super) fn mail_to_view(context: &Context, found: &FoundOrder, file: &OrderFile) -> Result<MailToView, Problem> {
     let corrected = open_mail_to(context, &file.mail_to)?;
     let is_erased = stored_mail_to(context, &file.mail_to)?.is_erased;
     let own = own_address(context, found).filter(|_| !is_erased);

@@ -45,14 +45,9 @@ pub async fn record(
         }
     }
     let method = way.map_or(String::new(), |way| way.method(caller.person.0));
-    context.read(home, |ledger, _| {
-        refuse_other_payment(ledger, order.id, &method)
-    })??;
+    context.read(home, |ledger, _| refuse_other_payment(ledger, order.id, &method))??;
     let mut about = format!("{} {}", text::id(order.id.0), request.method);
-    let lower = request
-        .received
-        .map(Money)
-        .filter(|it| *it < order.amount());
+    let lower = request.received.map(Money).filter(|it| *it < order.amount());
     about.extend(lower.map(|it| format!(" amount {it} of {}", order.amount())));
     context
         .add_audit_entry(audit.entry(context, "office.pay", about))
@@ -74,10 +69,7 @@ pub async fn record(
     if let Some(to) = lower {
         Box::pin(lower_price(context, order.id, order.amount(), to)).await?;
     }
-    let received = request.received.map(|amount| ExpectedPrice {
-        amount,
-        currency: None,
-    });
+    let received = request.received.map(|amount| ExpectedPrice { amount, currency: None });
     let is_corrected = corrected_recipient(context, &order)?.is_some();
     let outcome = pay_at_office(context, &order, method, request.price.or(received)).await?;
     if is_corrected {
@@ -87,12 +79,7 @@ pub async fn record(
 }
 
 /// Lowers the price of an unpaid order to the amount that a bank transfer has brought.
-pub(crate) async fn lower_price(
-    context: &Context,
-    order: OrderId,
-    from: Money,
-    to: Money,
-) -> Result<(), Problem> {
+pub(crate) async fn lower_price(context: &Context, order: OrderId, from: Money, to: Money) -> Result<(), Problem> {
     let (home, deadline) = (order.home(), context.config.limits.deadline);
     context.require_version(home, version::REFUND_FACTS)?;
     let command = Command::LowerPrice { order, from, to };

@@ -26,9 +26,10 @@ pub async fn record(
 ) -> Result<RefundAnswer, Problem> {
     let (found, record) = find_visible(context, id, &caller, Task::Counter, true).await?;
     context.require(&caller, Task::Orders, &record)?;
-    let way = request.method.as_deref().map(|method| {
-        OfficeWay::parse(method).ok_or_else(|| Problem::field("method", "cash, card or transfer"))
-    });
+    let way = request
+        .method
+        .as_deref()
+        .map(|method| OfficeWay::parse(method).ok_or_else(|| Problem::field("method", "cash, card or transfer")));
     let payout = PayOut {
         order: found.id(),
         clerk: caller.person,

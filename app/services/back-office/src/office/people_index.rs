@@ -178,8 +178,7 @@ impl Index {
     }
 
     fn is_younger_than(&self, age: Duration) -> bool {
-        self.updated_at
-            .is_some_and(|updated_at| updated_at.elapsed() < age)
+        self.updated_at.is_some_and(|updated_at| updated_at.elapsed() < age)
     }
 }
 

@@ -77,18 +77,11 @@ pub async fn create(
 }
 
 /// Gives a ticket a new code. `None` if it is on paper already: a repeated request must not make that worthless.
-async fn renew(
-    context: &Context,
-    ticket: TicketId,
-    known: &[PrintedTicket],
-) -> Result<Option<PrintedTicket>, Problem> {
+async fn renew(context: &Context, ticket: TicketId, known: &[PrintedTicket]) -> Result<Option<PrintedTicket>, Problem> {
     let (shard, deadline) = (ticket.shard(), context.config.limits.deadline);
     context.backend.catch_up(shard, deadline).await?;
     let from = context.read(shard, |ledger, _| ledger.tickets().revision(ticket))?;
-    let present = PrintedTicket {
-        ticket,
-        revision: from,
-    };
+    let present = PrintedTicket { ticket, revision: from };
     if known.contains(&present) {
         return Ok(None);
     }

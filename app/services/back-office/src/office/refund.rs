@@ -36,7 +36,8 @@ pub async fn refund(
     let order = found.id();
     let scope = scope(&request, &record)?;
     if !check && key.key.is_none() && !matches!(scope, RefundScope::Tickets { .. }) {
-        let detail = "send an `Idempotency-Key` with `amount` and `credit`, so that a repeated request refunds nothing twice";
+        let detail =
+            "send an `Idempotency-Key` with `amount` and `credit`, so that a repeated request refunds nothing twice";
         return Err(Problem::new(Code::IDEMPOTENCY_KEY_INVALID, detail));
     }
     if request.paid_otherwise {
@@ -47,10 +48,7 @@ pub async fn refund(
         return settle(context, audit, order, request.despite_dispute).await;
     }
     if request.despite_dispute {
-        return Err(Problem::field(
-            "despite_dispute",
-            "only with paid_otherwise",
-        ));
+        return Err(Problem::field("despite_dispute", "only with paid_otherwise"));
     }
     if let (RefundScope::Tickets { tickets, .. }, FoundOrder::Open(known)) = (&scope, &found)
         && tickets.iter().any(|id| known.place_of(*id).is_none())
@@ -78,9 +76,7 @@ pub async fn refund(
 }
 
 fn posted_by(context: &Context, refund: &OfficeRefund) -> Result<Totals, Problem> {
-    let postings = context.read(refund.order.home(), |ledger, _| {
-        ledger.preview_refund(refund)
-    })?;
+    let postings = context.read(refund.order.home(), |ledger, _| ledger.preview_refund(refund))?;
     let postings = postings.map_err(rejections::problem)?;
     Ok(Totals::of(&postings))
 }
@@ -102,10 +98,7 @@ async fn preview(
     let mut parts = parts(record, &posted, till_state);
     // Money that was paid online or with several methods before an exchange is never paid out at once.
     let owed = posted.money().owed;
-    parts.extend(
-        owed.is_positive()
-            .then(|| part(record, "online", owed, "owed")),
-    );
+    parts.extend(owed.is_positive().then(|| part(record, "online", owed, "owed")));
     Ok(RefundAnswer {
         status: status(found.phase()).into(),
         parts,
@@ -123,15 +116,11 @@ async fn by_clerk(
     let moves_money = posted_by(context, &refund)? != Totals::default();
     let id = text::id(refund.order.0);
     let (action, about) = match refund.scope {
-        RefundScope::Tickets {
-            fee: Money::ZERO, ..
-        } => ("order.refund", id),
+        RefundScope::Tickets { fee: Money::ZERO, .. } => ("order.refund", id),
         RefundScope::Tickets { fee, .. } => ("order.refund", format!("{id} fee {fee}")),
         RefundScope::Amount { amount } => ("order.refund", format!("{id} amount {amount}")),
         RefundScope::Credit { amount } => ("order.refund", format!("{id} credit {amount}")),
-        RefundScope::WithdrawCredit { amount } => {
-            ("order.withdraw_credit", format!("{id} credit {amount}"))
-        }
+        RefundScope::WithdrawCredit { amount } => ("order.withdraw_credit", format!("{id} credit {amount}")),
     };
     // The audit log belongs to another Raft group than the order. The entry is written first, so that no refund starts without one.
     let voids_tickets = matches!(refund.scope, RefundScope::Tickets { .. }) && !is_refunded(found);
@@ -156,13 +145,8 @@ async fn settle(
     order: OrderId,
     despite_dispute: bool,
 ) -> Result<RefundAnswer, Problem> {
-    let outflow = Outflow::PaidOtherwise {
-        order,
-        despite_dispute,
-    };
-    let command = outflows::check(context, order, outflow)
-        .await?
-        .into_command();
+    let outflow = Outflow::PaidOtherwise { order, despite_dispute };
+    let command = outflows::check(context, order, outflow).await?.into_command();
     let audit_entry = audit.entry(context, "order.refund", text::id(order.0));
     context.add_audit_entry(audit_entry).await?;
     let committed = context
@@ -195,10 +179,7 @@ fn scope(request: &RefundRequest, record: &EventRecord) -> Result<RefundScope, P
     ];
     let mut named = kinds.into_iter().filter(|(_, is_named)| *is_named);
     if let (Some((first, _)), Some((second, _))) = (named.next(), named.next()) {
-        return Err(Problem::field(
-            second,
-            format!("cannot be combined with {first}"),
-        ));
+        return Err(Problem::field(second, format!("cannot be combined with {first}")));
     }
     let positive = |field: &str, price| match amount_in(record, field, price)? {
         Money::ZERO => Err(Problem::field(field, "more than 0")),
@@ -217,10 +198,7 @@ fn scope(request: &RefundRequest, record: &EventRecord) -> Result<RefundScope, P
     }
     let fee = request.fee.as_ref();
     Ok(RefundScope::Tickets {
-        tickets: request
-            .ticket_ids
-            .as_deref()
-            .map_or(Ok(Vec::new()), tickets)?,
+        tickets: request.ticket_ids.as_deref().map_or(Ok(Vec::new()), tickets)?,
         fee: fee.map_or(Ok(Money::ZERO), |fee| amount_in(record, "fee", fee))?,
     })
 }

@@ -30,8 +30,7 @@ pub async fn release(
             return Err(rejections::problem(Rejection::OrderClosed { why }));
         }
         (FoundOrder::Open(order), _) if !order.is_reservation() => {
-            let detail =
-                "only reservations of the box office, and orders that wait for a bank transfer";
+            let detail = "only reservations of the box office, and orders that wait for a bank transfer";
             return Err(Problem::new(Code::FORBIDDEN, detail));
         }
         _ => {}

@@ -41,11 +41,7 @@ fn is_outdated(reminder: &Reminder, until: Timestamp, zone: &str) -> bool {
 }
 
 /// Plans the reminder of an order that the box office has just reserved.
-pub(super) async fn remind_of(
-    context: &Context,
-    record: &EventRecord,
-    found: &FoundOrder,
-) -> Result<(), Problem> {
+pub(super) async fn remind_of(context: &Context, record: &EventRecord, found: &FoundOrder) -> Result<(), Problem> {
     match found {
         FoundOrder::Open(order) if order.phase() == OrderPhase::Held => {
             reminder::plan(context, record, order, order.until).await
@@ -110,11 +106,7 @@ impl ReminderMails {
         } else {
             (t.subject, t.headline)
         };
-        let opening = Opening::new(
-            fill(subject, &[&words.dated_name()]),
-            headline,
-            words.reserved_until(),
-        );
+        let opening = Opening::new(fill(subject, &[&words.dated_name()]), headline, words.reserved_until());
         let mut closing = vec![fill(t.seats, &[&seats, &words.amount(order.amount())])];
         closing.push(if order.is_by_bank_transfer() {
             t.already_sent.to_owned()
@@ -167,9 +159,7 @@ impl MailSource for ReminderMails {
     }
 
     fn is_due(&self, reminder: &Reminder) -> bool {
-        read_people(&*self.context.backend, |people, _| {
-            people.is_reminder_waiting(reminder)
-        })
+        read_people(&*self.context.backend, |people, _| people.is_reminder_waiting(reminder))
     }
 
     fn message(&self, reminder: Reminder) -> BoxFuture<'_, Result<Message, NoMessage>> {

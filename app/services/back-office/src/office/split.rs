@@ -111,9 +111,7 @@ impl Split<'_> {
             key.across_upgrade(|key| ledger.order(part_of(key)).is_some())
         })?;
         let part = key.map_or_else(|| OrderId::new(home, state.random_id()), part_of);
-        let chosen = (0..=u8::MAX)
-            .zip(seats)
-            .filter(|(_, is_chosen)| **is_chosen);
+        let chosen = (0..=u8::MAX).zip(seats).filter(|(_, is_chosen)| **is_chosen);
         let split = SplitOrder {
             order: before.id,
             seats: seats.len() as u16,
@@ -135,11 +133,8 @@ impl Split<'_> {
             if are_answered(state, before, split.places).await? {
                 self.require_people().await?;
             }
-            self.begin(
-                &format!("{} into {}", text::id(before.id.0), text::id(part.0)),
-                part,
-            )
-            .await?;
+            self.begin(&format!("{} into {}", text::id(before.id.0), text::id(part.0)), part)
+                .await?;
         }
         state
             .introduce(&self.record.plan, Claimant::Person(split.buyer), home)
@@ -167,34 +162,23 @@ impl Split<'_> {
         let shards: BTreeSet<ShardId> = tickets.iter().map(|ticket| ticket.shard()).collect();
         let mut from = None;
         for shard in &shards {
-            state
-                .backend
-                .catch_up(*shard, state.config.limits.deadline)
-                .await?;
+            state.backend.catch_up(*shard, state.config.limits.deadline).await?;
             from = from.or(state.read(*shard, |ledger, _| {
                 let known = tickets.iter().filter_map(|id| ledger.tickets().get(*id));
-                known
-                    .map(|ticket| ticket.buyer)
-                    .find(|holder| *holder != to)
+                known.map(|ticket| ticket.buyer).find(|holder| *holder != to)
             })?);
         }
         if let Some(from) = from {
             self.check_giving(&tickets, from, to)?;
             self.begin(&text::id(order.id.0), order.id).await?;
             for shard in shards {
-                state
-                    .introduce(&self.record.plan, Claimant::Person(to), shard)
-                    .await?;
+                state.introduce(&self.record.plan, Claimant::Person(to), shard).await?;
             }
             let (shard, tickets) = (tickets[0].shard(), tickets.clone());
-            self.propose(shard, Command::GiveTickets { tickets, from, to })
-                .await?;
+            self.propose(shard, Command::GiveTickets { tickets, from, to }).await?;
         }
         // A repeated request does what the first one may have left undone.
-        if let Some((seat, name)) = order
-            .place_of(tickets[0])
-            .zip(self.customer.name.as_deref())
-        {
+        if let Some((seat, name)) = order.place_of(tickets[0]).zip(self.customer.name.as_deref()) {
             write_names(state, self.record, order, vec![(seat, name)]).await?;
             report_correction(state, order.id).await?;
         }
@@ -208,12 +192,7 @@ impl Split<'_> {
     }
 
     /// Refuses what the ledger would refuse, before anything is recorded.
-    fn check_giving(
-        &self,
-        tickets: &[TicketId],
-        from: BuyerId,
-        to: BuyerId,
-    ) -> Result<(), Problem> {
+    fn check_giving(&self, tickets: &[TicketId], from: BuyerId, to: BuyerId) -> Result<(), Problem> {
         for id in tickets {
             let refusal = self.context.read(id.shard(), |ledger, _| {
                 let known = ledger.tickets();
@@ -227,10 +206,7 @@ impl Split<'_> {
                 } else if is_used {
                     Some(Rejection::TicketUsed)
                 } else {
-                    known
-                        .ownership(*id)
-                        .resale
-                        .map(|_| Rejection::TicketOffered)
+                    known.ownership(*id).resale.map(|_| Rejection::TicketOffered)
                 }
             })?;
             refusal.map_or(Ok(()), |why| Err(rejections::problem(why)))?;
@@ -242,10 +218,7 @@ impl Split<'_> {
     fn tickets(&self, ids: &[String]) -> Result<Vec<TicketId>, Problem> {
         check_count("ticket_ids", ids.len())?;
         if self.order.phase() != OrderPhase::Paid {
-            return Err(Problem::new(
-                Code::NOT_PAID,
-                "the order has no valid tickets",
-            ));
+            return Err(Problem::new(Code::NOT_PAID, "the order has no valid tickets"));
         }
         let valid: Vec<TicketId> = self.order.tickets().collect();
         let ticket = |(number, id): (usize, &String)| {
@@ -260,17 +233,11 @@ impl Split<'_> {
 
     /// Records who splits the order, and what was entered about the person who gets seats of the order `target`.
     async fn begin(&self, about: &str, target: OrderId) -> Result<(), Problem> {
-        let entry = self
-            .audit
-            .entry(self.context, "order.split", about.to_owned());
+        let entry = self.audit.entry(self.context, "order.split", about.to_owned());
         self.context.add_audit_entry(entry).await?;
-        let entered = self
-            .customer
-            .person()
-            .zip(self.customer.sealed_profile(self.context));
+        let entered = self.customer.person().zip(self.customer.sealed_profile(self.context));
         // A buyer who gets tickets back stays as the order knows them.
-        let entered =
-            entered.filter(|(person, _)| (*person, target) != (self.order.buyer, self.order.id));
+        let entered = entered.filter(|(person, _)| (*person, target) != (self.order.buyer, self.order.id));
         if let Some((person, profile)) = entered
             // So does a holder of its tickets: the name on further ones is not theirs.
             && (target != self.order.id || held_tickets(self.context, self.order, person)?.is_empty())
@@ -280,9 +247,7 @@ impl Split<'_> {
                 order: target,
                 profile,
             };
-            self.context
-                .store_for(self.order.event, None, command)
-                .await?;
+            self.context.store_for(self.order.event, None, command).await?;
             let deadline = self.context.config.limits.deadline;
             self.context.backend.catch_up(SYSTEM, deadline).await?;
         }

@@ -57,10 +57,7 @@ impl Books {
         after: Option<(Timestamp, OrderId)>,
     ) -> Option<(Timestamp, OrderId)> {
         let mut last = None;
-        for (at, id) in ledger
-            .till_movements(period, after)
-            .take(MOVEMENTS_PER_READ)
-        {
+        for (at, id) in ledger.till_movements(period, after).take(MOVEMENTS_PER_READ) {
             last = Some((at, id));
             if let Some(order) = ledger.order(id)
                 && let Some(currency) = self.events.get(&order.event)
@@ -89,9 +86,9 @@ impl Books {
                 continue;
             }
             let mut after = None;
-            while let Some(last) = context.read(shard, |ledger, _| {
-                books.add_movements(ledger, period.clone(), after)
-            })? {
+            while let Some(last) =
+                context.read(shard, |ledger, _| books.add_movements(ledger, period.clone(), after))?
+            {
                 after = Some(last);
             }
         }
@@ -151,11 +148,7 @@ pub async fn sums(
     is_wanted: impl Fn(EventId, u128) -> bool,
 ) -> Result<BTreeMap<Key, Sum>, Problem> {
     let attempt = || {
-        let (owned, events, period) = (
-            context.clone(),
-            context.any_events(&is_wanted),
-            period.clone(),
-        );
+        let (owned, events, period) = (context.clone(), context.any_events(&is_wanted), period.clone());
         let add_up = move || without_files(&owned, events, &period);
         async move { context.calculations.run(None, add_up).await? }
     };

@@ -113,8 +113,7 @@ impl BallotEmail<'_> {
         let nights = Vec::from_iter(nights.filter_map(|it| Some((it.details.starts_at?, it))));
         let first = nights.iter().min_by_key(|(at, _)| *at)?;
         let last = nights.iter().max_by_key(|(at, _)| *at)?;
-        let [first, last] =
-            [first, last].map(|(at, night)| LocalTime::new(*at, &night.details.time_zone));
+        let [first, last] = [first, last].map(|(at, night)| LocalTime::new(*at, &night.details.time_zone));
         if nights.len() == 1 {
             return Some(first.date_and_clock(language));
         }
@@ -127,11 +126,7 @@ impl BallotEmail<'_> {
 }
 
 /// The paragraphs on how a lost draw was decided, and on the draw's inputs. A restore can lose every other copy of these.
-pub(super) fn about_draw(
-    roster: Option<ClosedRoster>,
-    lost_draw: Option<LostDraw>,
-    language: Language,
-) -> Vec<Block> {
+pub(super) fn about_draw(roster: Option<ClosedRoster>, lost_draw: Option<LostDraw>, language: Language) -> Vec<Block> {
     let t = BallotMailTexts::of(language);
     let decision = match lost_draw {
         Some(LostDraw::Repeated) => Some(t.repeated.to_owned()),

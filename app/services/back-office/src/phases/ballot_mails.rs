@@ -56,9 +56,7 @@ impl BallotMails {
                 results.filter(is_wanted)
             });
             DueMails {
-                ids: take_turns(&*self.context.backend, queues)
-                    .take(max)
-                    .collect(),
+                ids: take_turns(&*self.context.backend, queues).take(max).collect(),
                 waiting: 0,
                 applied: freshness.index,
             }
@@ -79,8 +77,7 @@ impl BallotMails {
             })
             .map_err(not_now)?;
         let never = |why: &str| NoMessage::Never(why.to_owned());
-        let (person, night, nights, (roster, lost_draw)) =
-            found.ok_or_else(|| never("the tour is gone"))?;
+        let (person, night, nights, (roster, lost_draw)) = found.ok_or_else(|| never("the tour is gone"))?;
         let phase = context.event_or_phase(result.phase).map_err(not_now)?;
         let night = context.event(night).map_err(not_now)?;
         let sealed = read_people(&*context.backend, |people, _| {
@@ -98,22 +95,14 @@ impl BallotMails {
             position: result.position,
             about_draw: about_draw(roster, lost_draw, language),
         };
-        let email = if result.has_won {
-            ballot.won()
-        } else {
-            ballot.lost()
-        };
+        let email = if result.has_won { ballot.won() } else { ballot.lost() };
         Ok(Letterhead::of_event(context, &night, language).message(profile.email, &email))
     }
 }
 
 fn night_on_sale(ledger: &Ledger, phase: EventId) -> Option<EventId> {
     let mut nights = ledger.other_nights(phase);
-    Some(
-        nights
-            .find(|it| !it.rules.has_night_ended(ledger.now()))?
-            .event,
-    )
+    Some(nights.find(|it| !it.rules.has_night_ended(ledger.now()))?.event)
 }
 
 /// The due results of a ballot, those of the winners first. They wait while no night sells.
@@ -149,8 +138,7 @@ impl MailSource for BallotMails {
     fn is_due(&self, id: &Self::Id) -> bool {
         // Without a replica the worker keeps what it knows, so that it does not send a finished mail again.
         read(&*self.context.backend, self.shard, |ledger, _| {
-            due_of(ledger, id.phase)
-                .any(|(has_won, it)| has_won == id.has_won && it.contains(&id.position))
+            due_of(ledger, id.phase).any(|(has_won, it)| has_won == id.has_won && it.contains(&id.position))
         }) != Ok(false)
     }
 
@@ -161,11 +149,7 @@ impl MailSource for BallotMails {
     fn name(&self, id: &Self::Id) -> String {
         let kind = if id.has_won { "won" } else { "lost" };
         let round = id.new_round.map_or(String::new(), |it| format!(".{it}"));
-        format!(
-            "ballot.{}.{kind}.{}{round}",
-            text::id(id.phase.0),
-            id.position
-        )
+        format!("ballot.{}.{kind}.{}{round}", text::id(id.phase.0), id.position)
     }
 
     fn record(&self, finished: Vec<(Self::Id, bool)>) -> BoxFuture<'_, Result<(), BackendError>> {

@@ -19,12 +19,8 @@ pub async fn file(
     number: &str,
 ) -> Result<String, Problem> {
     let tour = Tour::authorized(context, &caller, Task::Sale, event_id).await?;
-    let Some(PhaseAccess::GeneratedCodes { key, count }) = tour.phase(number)?.details.access
-    else {
-        return Err(Problem::new(
-            Code::NOT_FOUND,
-            "this phase has no generated codes",
-        ));
+    let Some(PhaseAccess::GeneratedCodes { key, count }) = tour.phase(number)?.details.access else {
+        return Err(Problem::new(Code::NOT_FOUND, "this phase has no generated codes"));
     };
     let write = move || {
         let codes = (1..=count).map(|number| generated_code(&key, number));

@@ -11,8 +11,7 @@ use base::identity::Caller;
 use base::{Context, rejections};
 use bytes::Bytes;
 use catalogue::{
-    AccessFile, AuditEntry, CatalogueCommand, CatalogueRejection, DocumentId, EventRecord,
-    ListKind, PhaseAccess, text,
+    AccessFile, AuditEntry, CatalogueCommand, CatalogueRejection, DocumentId, EventRecord, ListKind, PhaseAccess, text,
 };
 use people::HouseId;
 use sale::queue::access::LoadedAccess;
@@ -99,9 +98,7 @@ pub async fn create(
 fn check_room(files: &[AccessFile], entries: u32, preview: &mut ListPreview) {
     let room = LIST_ENTRIES_MAX.saturating_sub(files.iter().map(|it| it.entries).sum());
     if files.len() >= LIST_FILES_MAX {
-        preview
-            .faults
-            .push(finding(FindingCode::TooManyFiles, LIST_FILES_MAX));
+        preview.faults.push(finding(FindingCode::TooManyFiles, LIST_FILES_MAX));
     } else if entries > room {
         preview.faults.push(finding(FindingCode::ListFull, room));
     }
@@ -136,14 +133,7 @@ async fn add(
             action: "phase.list.upload".to_owned(),
             ..entry.clone()
         };
-        upload::store_list(
-            context,
-            file.document,
-            bytes,
-            HouseId(checked.organizer),
-            stored,
-        )
-        .await?;
+        upload::store_list(context, file.document, bytes, HouseId(checked.organizer), stored).await?;
         save_phase(context, checked.plan.event, &entry, add).await
     };
     let saved = saved.await;
@@ -202,16 +192,8 @@ async fn release(
     entry: AuditEntry,
 ) -> Result<(), Problem> {
     let house = HouseId(phase.organizer);
-    match propose(
-        context,
-        entry,
-        CatalogueCommand::ReleaseDocument { document, house },
-    )
-    .await?
-    {
-        Ok(_) | Err(CatalogueRejection::DocumentInUse | CatalogueRejection::DocumentUnknown) => {
-            Ok(())
-        }
+    match propose(context, entry, CatalogueCommand::ReleaseDocument { document, house }).await? {
+        Ok(_) | Err(CatalogueRejection::DocumentInUse | CatalogueRejection::DocumentUnknown) => Ok(()),
         Err(why) => Err(rejections::catalogue(why)),
     }
 }

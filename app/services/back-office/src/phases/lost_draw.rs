@@ -46,18 +46,14 @@ fn published_draw(request: &LostDrawDecision) -> Result<Option<PublishedDraw>, P
         "repeat" => {
             let root = request.root.as_deref().and_then(text::parse_hex);
             let root = root.and_then(|bytes| <[u8; 32]>::try_from(bytes).ok());
-            let root =
-                root.ok_or_else(|| Problem::field("root", "must have 64 hexadecimal digits"))?;
+            let root = root.ok_or_else(|| Problem::field("root", "must have 64 hexadecimal digits"))?;
             let round = request
                 .round
                 .ok_or_else(|| Problem::field("round", "the published round is needed"))?;
             Ok(Some(PublishedDraw { root, round }))
         }
         "redraw" if request.root.is_none() && request.round.is_none() => Ok(None),
-        "redraw" => Err(Problem::field(
-            "decision",
-            "a new draw takes neither root nor round",
-        )),
+        "redraw" => Err(Problem::field("decision", "a new draw takes neither root nor round")),
         _ => Err(Problem::field("decision", "repeat or redraw")),
     }
 }

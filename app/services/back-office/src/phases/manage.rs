@@ -10,12 +10,10 @@ use base::identity::Caller;
 use base::input::id_of_key;
 use base::{Context, rejections, versions};
 use catalogue::{
-    AuditEntry, CatalogueCommand, CatalogueOutcome, CatalogueRejection, EventDetails, EventRecord,
-    ListKind, PhaseAccess, text,
+    AuditEntry, CatalogueCommand, CatalogueOutcome, CatalogueRejection, EventDetails, EventRecord, ListKind,
+    PhaseAccess, text,
 };
-use ledger::events::{
-    ALL_PERCENT, AfterSale, Ballot, EventPlan, EventRules, NEVER, Phase, QueueRules, Sale,
-};
+use ledger::events::{ALL_PERCENT, AfterSale, Ballot, EventPlan, EventRules, NEVER, Phase, QueueRules, Sale};
 use ledger::limits::PHASES_PER_TOUR_MAX;
 use ledger::{EventId, Timestamp};
 use people::HouseId;
@@ -52,13 +50,7 @@ pub async fn create(
         let about = format!("{} {:?}", text::id(tour.night.plan.event.0), record.name);
         let entry = audit.entry(context, "phase.create", about);
         begin_tour(context, &audit, &tour.night).await?;
-        match propose(
-            context,
-            entry,
-            CatalogueCommand::CreateEvent(Box::new(record)),
-        )
-        .await?
-        {
+        match propose(context, entry, CatalogueCommand::CreateEvent(Box::new(record))).await? {
             Ok(_) => return installed_view(context, event).await,
             Err(CatalogueRejection::VersionConflict { .. }) => {}
             Err(why) => return Err(rejections::catalogue(why)),
@@ -69,14 +61,7 @@ pub async fn create(
 }
 
 fn first_settings(context: &Context, request: &PhaseRequest) -> Result<PhaseChange, Problem> {
-    let missing = |name: &str| {
-        Problem::invalid(
-            name,
-            FieldCause::Missing {
-                name: name.to_owned(),
-            },
-        )
-    };
+    let missing = |name: &str| Problem::invalid(name, FieldCause::Missing { name: name.to_owned() });
     match request.access {
         Access::SharedCode if request.code.is_none() => return Err(missing("code")),
         Access::GeneratedCodes if request.codes.is_none() => return Err(missing("codes")),
@@ -106,12 +91,7 @@ fn first_settings(context: &Context, request: &PhaseRequest) -> Result<PhaseChan
 }
 
 /// A phase with what never changes, and without settings.
-fn blank_phase(
-    context: &Context,
-    tour: &Tour,
-    event: EventId,
-    request: &PhaseRequest,
-) -> Result<EventRecord, Problem> {
+fn blank_phase(context: &Context, tour: &Tour, event: EventId, request: &PhaseRequest) -> Result<EventRecord, Problem> {
     let is_free = |number: &u8| tour.members.terms().all(|(_, it)| it.number != *number);
     let number = (1..=PHASES_PER_TOUR_MAX).find(is_free).ok_or_else(|| {
         Problem::new(
@@ -198,11 +178,7 @@ pub async fn change(
     let action = request.action.as_deref().map(|it| format!(" {it}"));
     let winners = request.winners.map(|it| format!(" {it} winners"));
     let what: String = action.into_iter().chain(winners).collect();
-    let about = format!(
-        "{} {:?}{what}",
-        text::id(tour.night.plan.event.0),
-        phase.name
-    );
+    let about = format!("{} {:?}{what}", text::id(tour.night.plan.event.0), phase.name);
     let entry = audit.entry(context, "phase.change", about);
     let change = |before: &EventRecord| {
         versions::require(request.expected_version, before.plan.version)?;
@@ -249,9 +225,7 @@ pub async fn delete(
     };
     let expected = save_phase(context, event, &closing, close).await?;
     // A shard removes only a phase that it knows to be closed.
-    if context.event_or_phase(event)?.plan.version < expected
-        || !context.backend.installed_everywhere(event)
-    {
+    if context.event_or_phase(event)?.plan.version < expected || !context.backend.installed_everywhere(event) {
         return Err(Problem::new(
             Code::NOT_READY,
             "not every shard has closed the phase yet",
@@ -278,10 +252,7 @@ pub async fn delete(
 
 async fn check_unjoined(context: &Context, phase: &EventRecord) -> Result<(), Problem> {
     let (rules, deadline) = (&phase.plan.rules, context.config.limits.deadline);
-    context
-        .backend
-        .catch_up(rules.waiting_room_shard, deadline)
-        .await?;
+    context.backend.catch_up(rules.waiting_room_shard, deadline).await?;
     match context.read_room(phase, |room| room.status(rules).joined)? {
         (None | Some(0), _) => Ok(()),
         _ => Err(Problem::new(
@@ -317,12 +288,7 @@ async fn wait_for_tour(context: &Context, member: &EventRecord) -> Result<Member
 async fn installed_view(context: &Context, phase: EventId) -> Result<PhaseView, Problem> {
     catch_up(context).await?;
     let record = context.event_or_phase(phase)?;
-    let phases = wait_for_tour(context, &record)
-        .await?
-        .view(context, &record)?
-        .phases;
-    let view = phases
-        .into_iter()
-        .find(|it| it.phase_id == text::id(phase.0));
+    let phases = wait_for_tour(context, &record).await?.view(context, &record)?.phases;
+    let view = phases.into_iter().find(|it| it.phase_id == text::id(phase.0));
     view.ok_or_else(|| Problem::new(Code::NOT_FOUND, "no such phase"))
 }

@@ -19,12 +19,8 @@ pub async fn change_sale(
     audit_entry: impl FnOnce(&str, String) -> AuditEntry,
 ) -> Result<SaleAnswer, Problem> {
     let record = text::parse_event(id).and_then(|it| context.backend.event(it));
-    let Some(phase) = record
-        .filter(|it| it.plan.is_phase())
-        .map(|it| it.plan.event)
-    else {
-        return crate::events::sale::change_sale(context, id, request, |_| Ok(()), audit_entry)
-            .await;
+    let Some(phase) = record.filter(|it| it.plan.is_phase()).map(|it| it.plan.event) else {
+        return crate::events::sale::change_sale(context, id, request, |_| Ok(()), audit_entry).await;
     };
     check_sale_request(request)?;
     let (action, what) = request.describe();
@@ -35,8 +31,7 @@ pub async fn change_sale(
         verify_at_turn: request.verify_at_turn,
         ..PhaseChange::default()
     };
-    let change =
-        |before: &EventRecord| changed(context, &Members::of(context, before), before, &request);
+    let change = |before: &EventRecord| changed(context, &Members::of(context, before), before, &request);
     let version = save_phase(context, phase, &entry, change).await?;
     let rules = &context.event_or_phase(phase)?.plan.rules;
     Ok(answer(rules, version, context.backend.now()))

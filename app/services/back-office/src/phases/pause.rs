@@ -82,9 +82,7 @@ fn changed(context: &Context, record: &EventRecord, action: TourSaleAction) -> O
     let sale = match action {
         _ if context.is_paused_by_repair(record) => None,
         // A night must not open during the pause.
-        TourSaleAction::Pause if rules.tour.is_some() && rules.sale == Sale::Scheduled => {
-            Some(Sale::Paused)
-        }
+        TourSaleAction::Pause if rules.tour.is_some() && rules.sale == Sale::Scheduled => Some(Sale::Paused),
         TourSaleAction::Pause => next_state(rules, "pause", false, now).ok(),
         TourSaleAction::Resume => next_state(rules, "resume", false, now).ok(),
     };

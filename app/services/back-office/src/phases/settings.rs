@@ -36,20 +36,16 @@ pub(super) fn changed(
     }
     change_access(change, &mut record.details.access)?;
     if let Some(PhaseAccess::SharedCode(code)) = &record.details.access {
-        let is_same = |access: &PhaseAccess| matches!(access, PhaseAccess::SharedCode(it) if letters(it) == letters(code));
+        let is_same =
+            |access: &PhaseAccess| matches!(access, PhaseAccess::SharedCode(it) if letters(it) == letters(code));
         if let Some((other, _)) = others().find(|(it, _)| it.details.access.iter().any(is_same)) {
             let phase = other.name.clone();
-            return Err(Problem::invalid(
-                "code",
-                FieldCause::CodeOfOtherPhase { phase },
-            ));
+            return Err(Problem::invalid("code", FieldCause::CodeOfOtherPhase { phase }));
         }
     }
 
     record.details.delays_general_sale = match change.action.as_deref() {
-        Some("close") if !before.plan.rules.has_phase_ended(now) => {
-            is_end_awaited(context, members, before)
-        }
+        Some("close") if !before.plan.rules.has_phase_ended(now) => is_end_awaited(context, members, before),
         Some("start_sale") => false,
         _ => before.details.delays_general_sale,
     };
@@ -99,27 +95,18 @@ pub(super) fn changed(
 /// back only a sale that would start at once.
 fn is_end_awaited(context: &Context, members: &Members, phase: &EventRecord) -> bool {
     let now = context.backend.now();
-    let has_end = phase
-        .plan
-        .rules
-        .phase()
-        .is_some_and(|it| it.ends_at < NEVER);
+    let has_end = phase.plan.rules.phase().is_some_and(|it| it.ends_at < NEVER);
     let is_due = |night: &EventRecord| {
         let rules = &night.plan.rules;
         !rules.has_night_ended(now) && (rules.sale == Sale::Open || rules.opens_at <= now)
     };
-    let is_stored = catalogue::backend::read_catalogue(&*context.backend, |it| {
-        it.version() >= version::PHASE_ENDS_KEPT
-    });
+    let is_stored =
+        catalogue::backend::read_catalogue(&*context.backend, |it| it.version() >= version::PHASE_ENDS_KEPT);
     is_stored && (has_end || members.nights.iter().any(|it| is_due(it)))
 }
 
 /// Whether the phase is a ballot that waits for its organizer after a restore or a repair.
-fn awaits_decision(
-    context: &Context,
-    phase: &EventRecord,
-    now: Timestamp,
-) -> Result<bool, Problem> {
+fn awaits_decision(context: &Context, phase: &EventRecord, now: Timestamp) -> Result<bool, Problem> {
     let (event, rules) = (phase.plan.event, &phase.plan.rules);
     if rules.ballot().is_none() {
         return Ok(false);
@@ -139,10 +126,7 @@ fn next_state(change: &PhaseChange, sale: Sale, has_ended: bool) -> Result<Sale,
         }
         Some("pause") => Ok(Sale::Paused),
         Some("resume") => Ok(Sale::Scheduled),
-        Some(_) => Err(Problem::field(
-            "action",
-            "pause, resume, close or start_sale",
-        )),
+        Some(_) => Err(Problem::field("action", "pause, resume, close or start_sale")),
     }
 }
 
@@ -165,10 +149,7 @@ fn change_access(change: &PhaseChange, access: &mut Option<PhaseAccess>) -> Resu
             *count = within("codes", new, 1.max(*count), GENERATED_CODES_MAX)?;
         }
         (Some(_), _) => {
-            return Err(Problem::field(
-                "codes",
-                "only with the access `generated_codes`",
-            ));
+            return Err(Problem::field("codes", "only with the access `generated_codes`"));
         }
     }
     Ok(())
@@ -186,32 +167,20 @@ fn change_times(
         let new = match new {
             None => return Ok(()),
             Some("") if field == "ends_at" => NEVER,
-            Some(new) => {
-                text::parse_time(new).ok_or_else(|| Problem::field(field, "a time in RFC 3339"))?
-            }
+            Some(new) => text::parse_time(new).ok_or_else(|| Problem::field(field, "a time in RFC 3339"))?,
         };
         match std::mem::replace(known, new) {
             known if known == new => Ok(()),
-            known if known <= now && !is_undecided => {
-                Err(Problem::invalid(field, FieldCause::TimeHasPassed))
-            }
+            known if known <= now && !is_undecided => Err(Problem::invalid(field, FieldCause::TimeHasPassed)),
             _ if new < earliest => Err(Problem::invalid(field, FieldCause::TimeInPast)),
             _ => Ok(()),
         }
     };
     let just_now = Timestamp(now.0.saturating_sub(NOW_MS));
     set("opens_at", change.opens_at.as_deref(), opens_at, just_now)?;
-    set(
-        "ends_at",
-        change.ends_at.as_deref(),
-        &mut phase.ends_at,
-        now,
-    )?;
+    set("ends_at", change.ends_at.as_deref(), &mut phase.ends_at, now)?;
     if phase.ends_at <= *opens_at {
-        return Err(Problem::invalid(
-            "ends_at",
-            FieldCause::SaleEndsBeforeOpening,
-        ));
+        return Err(Problem::invalid("ends_at", FieldCause::SaleEndsBeforeOpening));
     }
     let Some(ballot) = &mut phase.ballot else {
         return if change.closes_at.is_some() || change.winners.is_some() {
@@ -222,19 +191,10 @@ fn change_times(
     };
     if let Some(winners) = change.winners {
         // People may have been told that they have won.
-        let least = if ballot.closes_at <= now {
-            ballot.winners
-        } else {
-            1
-        };
+        let least = if ballot.closes_at <= now { ballot.winners } else { 1 };
         ballot.winners = within("winners", winners, least, WAITING_ROOM_BUYERS_MAX as u32)?;
     }
-    set(
-        "closes_at",
-        change.closes_at.as_deref(),
-        &mut ballot.closes_at,
-        now,
-    )?;
+    set("closes_at", change.closes_at.as_deref(), &mut ballot.closes_at, now)?;
     if ballot.closes_at < *opens_at {
         Ok(())
     } else {

@@ -21,21 +21,17 @@ use super::tour::Tour;
 type Sold = BTreeMap<(EventId, u8), u64>;
 
 pub async fn list(context: &Context, caller: Caller, event_id: &str) -> Result<PhaseList, Problem> {
-    let Tour { night, members } =
-        Tour::authorized(context, &caller, Task::Figures, event_id).await?;
+    let Tour { night, members } = Tour::authorized(context, &caller, Task::Figures, event_id).await?;
     let rights = context.rights(&caller);
     let shows_code = rights.may(Task::Sale, &night);
     let context = context.live();
     let view = members.view(&context, &night)?;
     let sold = sold(&context, &members.nights)?;
-    let phases = members
-        .terms()
-        .zip(view.phases)
-        .map(|((record, terms), view)| {
-            let mut details = details(&context, &members, record, terms, view, &sold)?;
-            details.code.take_if(|_| !shows_code);
-            Ok(details)
-        });
+    let phases = members.terms().zip(view.phases).map(|((record, terms), view)| {
+        let mut details = details(&context, &members, record, terms, view, &sold)?;
+        details.code.take_if(|_| !shows_code);
+        Ok(details)
+    });
     Ok(PhaseList {
         tour_id: members.id_for(&rights, &night),
         max_per_buyer: view.max_per_buyer,
@@ -77,11 +73,7 @@ fn details(
             .into_iter()
             .flat_map(|has_won| room.ballot_mails_due(rules, has_won, now));
         let status = room.status(rules);
-        let waiting = if rules.has_phase_ended(now) {
-            0
-        } else {
-            status.waiting
-        };
+        let waiting = if rules.has_phase_ended(now) { 0 } else { status.waiting };
         Some((
             status.joined,
             waiting,
@@ -121,11 +113,7 @@ fn details(
         registered,
         waiting,
         admitted,
-        sold: members
-            .nights
-            .iter()
-            .map(|it| sold_at(it.plan.event))
-            .collect(),
+        sold: members.nights.iter().map(|it| sold_at(it.plan.event)).collect(),
         emails_due,
         lost_draw: lost_draw.map(Into::into),
     })
@@ -146,27 +134,22 @@ fn warnings(
         let others = members.terms().filter(|(_, it)| it.number != terms.number);
         others.filter(|(it, _)| !it.plan.rules.has_phase_ended(now))
     };
-    let overlapping = others().filter(|(other, it)| {
-        other.plan.rules.opens_at < terms.ends_at && rules.opens_at < it.ends_at
-    });
+    let overlapping =
+        others().filter(|(other, it)| other.plan.rules.opens_at < terms.ends_at && rules.opens_at < it.ends_at);
     let mut warnings: Vec<_> = overlapping
         .map(|(_, it)| PhaseWarning::Overlaps { number: it.number })
         .collect();
-    let is_preceded_by_all = others().any(|(other, it)| {
-        other.plan.rules.opens_at < rules.opens_at && it.ceiling_percent == ALL_PERCENT
-    });
+    let is_preceded_by_all =
+        others().any(|(other, it)| other.plan.rules.opens_at < rules.opens_at && it.ceiling_percent == ALL_PERCENT);
     if is_preceded_by_all || view.available.iter().all(|night| night.seats == 0) {
         warnings.push(PhaseWarning::NoSeats);
     }
     if matches!(&record.details.access, Some(PhaseAccess::List { files, .. }) if files.is_empty()) {
         warnings.push(PhaseWarning::NoList);
     }
-    let is_public = |record: &EventRecord| {
-        record.details.access.is_none() && record.plan.rules.ballot().is_none()
-    };
-    let is_last = others().all(|(other, it)| {
-        it.ends_at < terms.ends_at || it.ends_at == terms.ends_at && !is_public(other)
-    });
+    let is_public = |record: &EventRecord| record.details.access.is_none() && record.plan.rules.ballot().is_none();
+    let is_last =
+        others().all(|(other, it)| it.ends_at < terms.ends_at || it.ends_at == terms.ends_at && !is_public(other));
     let mut nights = members.nights.iter();
     if is_last && !is_public(record) && nights.any(|it| it.plan.rules.opens_at < terms.ends_at) {
         warnings.push(PhaseWarning::DelaysGeneralSale);

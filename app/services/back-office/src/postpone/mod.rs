@@ -93,11 +93,7 @@ pub async fn postpone(
     }
 
     let moved = Arc::new(table.apply(&record)?);
-    for night in members
-        .nights
-        .iter_mut()
-        .filter(|it| it.plan.event == event)
-    {
+    for night in members.nights.iter_mut().filter(|it| it.plan.event == event) {
         night.clone_from(&moved);
     }
     let changes = table.phase_changes(&members);
@@ -144,8 +140,7 @@ fn read_request(
     }
     let (given, max) = (request.reason.as_deref(), REASON_CHARS_MAX);
     let reason = lines(given.unwrap_or_default(), max);
-    let reason =
-        reason.ok_or_else(|| Problem::invalid("reason", FieldCause::TextInvalid { max }))?;
+    let reason = reason.ok_or_else(|| Problem::invalid("reason", FieldCause::TextInvalid { max }))?;
     Ok((start, reason))
 }
 

@@ -50,8 +50,7 @@ impl Unpaid {
 
 /// Counts the recipients of the emails that the ledger schedules for an announced change.
 pub(super) fn notified(context: &Context, record: &EventRecord) -> Result<NotifiedPeople, Problem> {
-    let [mut holders, mut by_transfer, mut reserving] =
-        [(); 3].map(|()| BTreeSet::<BuyerId>::new());
+    let [mut holders, mut by_transfer, mut reserving] = [(); 3].map(|()| BTreeSet::<BuyerId>::new());
     let mut orders_without_email = 0;
     for id in source::orders(context, record)? {
         let Some(order) = context.read(id.home(), |ledger, _| ledger.order(id).cloned())? else {

@@ -80,25 +80,18 @@ impl Timetable {
         let has_returns = details.after_sale.returns.is_some();
         let by_default = [
             (TimeKind::SaleEnds, details.sale_end(rules.opens_at)),
-            (
-                TimeKind::ReturnsEnd,
-                details.returns_end().filter(|_| has_returns),
-            ),
+            (TimeKind::ReturnsEnd, details.returns_end().filter(|_| has_returns)),
         ];
         for (kind, at) in by_default {
-            let replaces = |it: &Row| {
-                it.key.kind == kind
-                    || (it.key.kind, kind) == (TimeKind::TransfersEnd, TimeKind::ReturnsEnd)
-            };
+            let replaces =
+                |it: &Row| it.key.kind == kind || (it.key.kind, kind) == (TimeKind::TransfersEnd, TimeKind::ReturnsEnd);
             if let Some(at) = at.filter(|_| !table.rows.iter().any(replaces)) {
                 table.add(TimeKey::new(kind, 0), "", at, Rule::Moves);
             }
         }
         if let Some(terms) = rules.bank_transfer {
             let lead_ms = u64::from(terms.ends_days_before) * DAY_MS;
-            let [at, moved_at] = table
-                .starts
-                .map(|it| Timestamp(it.0.saturating_sub(lead_ms)));
+            let [at, moved_at] = table.starts.map(|it| Timestamp(it.0.saturating_sub(lead_ms)));
             let key = TimeKey::new(TimeKind::BankTransferEnds, 0);
             table.add(key, "", at, Rule::Moves).moved_at = moved_at;
         }
@@ -113,9 +106,7 @@ impl Timetable {
         } else {
             Rule::Stays
         };
-        let running = members
-            .terms()
-            .filter(|(it, _)| !it.plan.rules.sale.is_over());
+        let running = members.terms().filter(|(it, _)| !it.plan.rules.sale.is_over());
         for (record, phase) in running {
             // A night of a longer tour only needs the first phase.
             if moves || self.phase_openings.is_empty() {
@@ -123,20 +114,12 @@ impl Timetable {
                 self.phase_openings.push(opening);
             }
             for (kind, at) in [
-                (
-                    TimeKind::BallotCloses,
-                    phase.ballot.map_or(NEVER, |it| it.closes_at),
-                ),
+                (TimeKind::BallotCloses, phase.ballot.map_or(NEVER, |it| it.closes_at)),
                 (TimeKind::PhaseOpens, record.plan.rules.opens_at),
                 (TimeKind::PhaseEnds, phase.ends_at),
             ] {
                 if at != NEVER {
-                    self.add(
-                        TimeKey::new(kind, phase.number.into()),
-                        &record.name,
-                        at,
-                        rule,
-                    );
+                    self.add(TimeKey::new(kind, phase.number.into()), &record.name, at, rule);
                 }
             }
         }
@@ -155,9 +138,7 @@ impl Timetable {
         ] {
             for is_late in [false, true] {
                 let all = deadlines.iter().copied();
-                let own: Vec<_> = all
-                    .filter(|at| (is_shortening && *at > limit) == is_late)
-                    .collect();
+                let own: Vec<_> = all.filter(|at| (is_shortening && *at > limit) == is_late).collect();
                 let Some(&at) = own.iter().min() else {
                     continue;
                 };
@@ -182,22 +163,17 @@ impl Timetable {
         let moved_at = self.shift.apply(at);
         let has_passed = at <= self.now && rule != Rule::Moves;
         // A waiting room cannot be opened or closed in the past.
-        let is_too_early = moved_at <= self.now
-            && matches!(key.kind, SaleOpens | BallotCloses | PhaseOpens | PhaseEnds);
+        let is_too_early =
+            moved_at <= self.now && matches!(key.kind, SaleOpens | BallotCloses | PhaseOpens | PhaseEnds);
         let index = self.rows.len();
         self.rows.push(Row {
             key,
             name: name.to_owned(),
             at,
             moved_at,
-            rule: if has_passed || is_too_early {
-                Rule::Stays
-            } else {
-                rule
-            },
+            rule: if has_passed || is_too_early { Rule::Stays } else { rule },
             // The organizer has to see that a sale or a return period stays closed.
-            is_listed: !has_passed
-                || matches!(key.kind, SaleEnds | AreaEnds | TransfersEnd | ReturnsEnd),
+            is_listed: !has_passed || matches!(key.kind, SaleEnds | AreaEnds | TransfersEnd | ReturnsEnd),
             orders: 0,
         });
         &mut self.rows[index]
@@ -215,10 +191,7 @@ impl Timetable {
         let (mut chosen, mut compared, mut differs) = (0, 0, false);
         for row in self.rows.iter_mut().filter(|it| it.is_listed) {
             let id = row.key.id();
-            let expected = request
-                .expected
-                .get(&id)
-                .and_then(|it| text::parse_time(it));
+            let expected = request.expected.get(&id).and_then(|it| text::parse_time(it));
             if let Rule::Optional { moves } = &mut row.rule {
                 let choice = request.moves.get(&id);
                 chosen += usize::from(choice.is_some());
@@ -242,10 +215,7 @@ impl Timetable {
         if chosen == request.moves.len() || !request.expected.is_empty() {
             Ok(())
         } else {
-            Err(Problem::field(
-                "moves",
-                "ids of the preview's optional times",
-            ))
+            Err(Problem::field("moves", "ids of the preview's optional times"))
         }
     }
 
@@ -283,10 +253,9 @@ impl Timetable {
         match row.key.kind {
             _ if row.rule == Rule::Moves => false,
             TimeKind::SaleOpens | TimeKind::AreaOpens => passes(self.over_at),
-            TimeKind::SaleEnds
-            | TimeKind::TransfersEnd
-            | TimeKind::ReturnsEnd
-            | TimeKind::EarlierReturnsEnd => passes(self.starts[0]) || passes(self.over_at),
+            TimeKind::SaleEnds | TimeKind::TransfersEnd | TimeKind::ReturnsEnd | TimeKind::EarlierReturnsEnd => {
+                passes(self.starts[0]) || passes(self.over_at)
+            }
             _ => false,
         }
     }
@@ -322,11 +291,7 @@ impl Timetable {
     pub fn phase_changes(&self, members: &Members) -> Vec<(Arc<EventRecord>, PhaseChange)> {
         let mut changes = Vec::new();
         for (record, phase) in members.terms() {
-            let kinds = [
-                TimeKind::BallotCloses,
-                TimeKind::PhaseOpens,
-                TimeKind::PhaseEnds,
-            ];
+            let kinds = [TimeKind::BallotCloses, TimeKind::PhaseOpens, TimeKind::PhaseEnds];
             let times = kinds.map(|kind| {
                 let row = self.row(TimeKey::new(kind, phase.number.into()))?;
                 (row.result() != row.at).then(|| text::time(row.result()))
@@ -371,11 +336,7 @@ impl Row {
 /// [`visit_times`] with the times in the event's rules.
 fn visit_record(record: &mut EventRecord, mut visit: impl FnMut(TimeKey, &str, &mut Timestamp)) {
     let rules = &mut record.plan.rules;
-    visit(
-        TimeKey::new(TimeKind::SaleOpens, 0),
-        "",
-        &mut rules.opens_at,
-    );
+    visit(TimeKey::new(TimeKind::SaleOpens, 0), "", &mut rules.opens_at);
     visit_times(&mut record.details, &mut visit);
     for voucher in &mut rules.vouchers {
         for (kind, at) in [

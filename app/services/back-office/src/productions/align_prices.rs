@@ -76,13 +76,9 @@ fn with_prices(date: &EventRecord, own: Area, mut tiers: Vec<PriceTier>) -> Resu
     let has_removed = known.is_some_and(|it| !it.retired_tiers.is_empty());
     let adds_tiers = tiers.len() > own.tiers.len();
     // Only a single tier can lack a name.
-    let is_same = |(own, tier): (&PriceTier, &PriceTier)| {
-        own.name == tier.name || own.name.is_none() || tier.name.is_none()
-    };
-    if tiers.len() < own.tiers.len()
-        || (adds_tiers && has_removed)
-        || !own.tiers.iter().zip(&tiers).all(is_same)
-    {
+    let is_same =
+        |(own, tier): (&PriceTier, &PriceTier)| own.name == tier.name || own.name.is_none() || tier.name.is_none();
+    if tiers.len() < own.tiers.len() || (adds_tiers && has_removed) || !own.tiers.iter().zip(&tiers).all(is_same) {
         let detail = format!("this date has other price tiers for {}", own.name);
         return Err(Problem::field("align_prices", detail));
     }
@@ -149,9 +145,7 @@ fn own_area(date: &EventRecord, name: &str) -> Option<Area> {
     let sold = prices.filter(|(kind, _)| kind.is_sold_in(number));
     let tier = PriceTier {
         price: section.price.0,
-        type_prices: sold
-            .map(|(kind, price)| (kind.name.clone(), Amount(price.0)))
-            .collect(),
+        type_prices: sold.map(|(kind, price)| (kind.name.clone(), Amount(price.0))).collect(),
         ..PriceTier::default()
     };
     match section.layout {

@@ -58,10 +58,7 @@ pub(super) async fn change_others<T, F: Future<Output = Result<T, Problem>>>(
 }
 
 /// Refuses to give amounts that were meant for `origin` to a date with another currency.
-pub(super) fn require_same_currency(
-    origin: &EventRecord,
-    date: &EventRecord,
-) -> Result<(), Problem> {
+pub(super) fn require_same_currency(origin: &EventRecord, date: &EventRecord) -> Result<(), Problem> {
     if origin.plan.rules.currency == date.plan.rules.currency {
         Ok(())
     } else {

@@ -38,14 +38,7 @@ pub async fn change(
     }
     let origin = &*origin(context, event_id).await?;
     let (live, audit, query, request) = (&context.live(), &audit, &query, &request);
-    let first = change_one(
-        context,
-        caller,
-        audit.clone(),
-        event_id,
-        query.clone(),
-        request.clone(),
-    );
+    let first = change_one(context, caller, audit.clone(), event_id, query.clone(), request.clone());
     let answer = first.await?;
     let change = |date: Arc<EventRecord>| async move {
         if request.align_prices {
@@ -54,10 +47,7 @@ pub async fn change(
         }
         let request = &aligned(live, request, origin, &date)?;
         check_amounts(request, origin, &date)?;
-        let (id, request) = (
-            text::id(date.plan.event.0),
-            shared_part(request, origin, &date),
-        );
+        let (id, request) = (text::id(date.plan.event.0), shared_part(request, origin, &date));
         change_one(live, caller, audit.clone(), &id, query.clone(), request).await
     };
     let dates = change_others(live, &caller, origin, change).await;
@@ -65,29 +55,15 @@ pub async fn change(
 }
 
 /// Refuses prices and tax rates that would mean something else for `date`.
-fn check_amounts(
-    request: &ChangeRequest,
-    origin: &EventRecord,
-    date: &EventRecord,
-) -> Result<(), Problem> {
+fn check_amounts(request: &ChangeRequest, origin: &EventRecord, date: &EventRecord) -> Result<(), Problem> {
     let tax = request.about.as_ref().and_then(|about| about.tax.as_ref());
-    let is_by_position = request
-        .prices
-        .values()
-        .any(|it| matches!(it, CategoryPrice::ByType(_)))
+    let is_by_position = request.prices.values().any(|it| matches!(it, CategoryPrice::ByType(_)))
         || request.sections.iter().any(|it| it.type_prices.is_some())
         || tax.is_some_and(|tax| tax.rates.len() > 1);
     // Lists of another length are refused by the change itself.
-    let mut types = origin
-        .details
-        .ticket_types
-        .iter()
-        .zip(&date.details.ticket_types);
+    let mut types = origin.details.ticket_types.iter().zip(&date.details.ticket_types);
     if is_by_position && types.any(|(ours, theirs)| ours.name != theirs.name) {
-        return Err(Problem::field(
-            "ticket_types",
-            "this date has other ticket types",
-        ));
+        return Err(Problem::field("ticket_types", "this date has other ticket types"));
     }
     let has_amounts = is_by_position
         || tax.is_some()
@@ -161,26 +137,13 @@ fn set_own_times(area: &mut Area, origin: &EventRecord, date: &EventRecord) {
 }
 
 /// A date that keeps its own name, description or refund policy would report the translations of the others as outdated.
-fn drop_foreign_translations(
-    about: &mut About,
-    has_name: bool,
-    origin: &EventRecord,
-    date: &EventRecord,
-) {
+fn drop_foreign_translations(about: &mut About, has_name: bool, origin: &EventRecord, date: &EventRecord) {
     let mut translations = to_map(Translations::texts(&about.translations));
     let (theirs, own) = (&origin.details, &date.details);
     for (is_given, theirs, own) in [
         (has_name, &origin.name, &date.name),
-        (
-            about.description.is_some(),
-            &theirs.description,
-            &own.description,
-        ),
-        (
-            about.refund_rules.is_some(),
-            &theirs.refund_rules,
-            &own.refund_rules,
-        ),
+        (about.description.is_some(), &theirs.description, &own.description),
+        (about.refund_rules.is_some(), &theirs.refund_rules, &own.refund_rules),
     ] {
         if !is_given && theirs != own {
             translations.remove(theirs);

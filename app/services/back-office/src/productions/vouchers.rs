@@ -32,29 +32,14 @@ pub async fn create(
     }
     let origin = &*origin(context, event_id).await?;
     let (live, audit, key, request) = (&context.live(), &audit, &key, &request);
-    let first = manage::create(
-        context,
-        caller,
-        audit.clone(),
-        event_id,
-        key.clone(),
-        request.clone(),
-    );
+    let first = manage::create(context, caller, audit.clone(), event_id, key.clone(), request.clone());
     let view = first.await?;
     let create = |date: Arc<EventRecord>| async move {
         if request.discount.amount.or(request.discount.price).is_some() {
             require_same_currency(origin, &date)?;
         }
         let id = text::id(date.plan.event.0);
-        manage::create(
-            live,
-            caller,
-            audit.clone(),
-            &id,
-            key.clone(),
-            request.clone(),
-        )
-        .await
+        manage::create(live, caller, audit.clone(), &id, key.clone(), request.clone()).await
     };
     let dates = change_others(live, &caller, origin, create).await;
     Ok(VoucherView { dates, ..view })
@@ -77,14 +62,7 @@ pub async fn change(
         return Err(Problem::field("name", "a voucher is renamed date by date"));
     }
     let origin = &*origin(context, event_id).await?;
-    let first = manage::change(
-        context,
-        caller,
-        audit.clone(),
-        event_id,
-        number,
-        request.clone(),
-    );
+    let first = manage::change(context, caller, audit.clone(), event_id, number, request.clone());
     let view = first.await?;
     let mut voucher = manage::find(origin, view.number)?.clone();
     manage::apply_change(&request, &mut voucher)?;
@@ -125,21 +103,15 @@ impl SharedChange<'_> {
         }
         manage::apply_change(&self.request, known)?;
         if self.request.ends_at.is_some() {
-            known.ends_at = known
-                .ends_at
-                .and_then(|end| end_for(end, self.origin, date));
+            known.ends_at = known.ends_at.and_then(|end| end_for(end, self.origin, date));
         }
         Ok(())
     }
 
     fn is_same(&self, other: &Voucher) -> bool {
         match (&self.voucher.codes, &other.codes) {
-            (VoucherCodes::Common(ours), VoucherCodes::Common(theirs)) => {
-                letters(ours) == letters(theirs)
-            }
-            (VoucherCodes::Single { .. }, VoucherCodes::Single { .. }) => {
-                self.voucher.name == other.name
-            }
+            (VoucherCodes::Common(ours), VoucherCodes::Common(theirs)) => letters(ours) == letters(theirs),
+            (VoucherCodes::Single { .. }, VoucherCodes::Single { .. }) => self.voucher.name == other.name,
             _ => false,
         }
     }

@@ -39,11 +39,7 @@ pub struct Forecast {
 impl Demand {
     /// The people a minute for whom the mail server has sign-in codes.
     pub(super) fn turns_by_mail(&self) -> Option<u64> {
-        let per_turn = if self.verifies_at_turn {
-            EMAILS_PER_ADMISSION
-        } else {
-            1
-        };
+        let per_turn = if self.verifies_at_turn { EMAILS_PER_ADMISSION } else { 1 };
         self.emails.map(|emails| emails.div_ceil(per_turn))
     }
 

@@ -44,11 +44,7 @@ pub async fn show(
     let opening = Opening::next(&tour, now);
     let plan = &opening.record.plan;
     let stored = read_catalogue(&*context.backend, |it| it.expectation(plan.event));
-    let given = [
-        query.people,
-        query.arrivals_per_minute,
-        query.purchases_per_minute,
-    ];
+    let given = [query.people, query.arrivals_per_minute, query.purchases_per_minute];
     let expected = replace(stored, given, Code::QUERY_INVALID)?;
     let sale = opening.view(&tour, now);
     let (demand, forecast) = opening.forecast(context, &tour, expected)?;
@@ -126,11 +122,7 @@ pub async fn expect(
 ///
 /// # Errors
 /// `code` for a number that is out of range.
-fn replace(
-    known: Expectation,
-    given: [Option<u32>; 3],
-    code: Code,
-) -> Result<Expectation, Problem> {
+fn replace(known: Expectation, given: [Option<u32>; 3], code: Code) -> Result<Expectation, Problem> {
     let pick = |field: &'static str, given: Option<u32>, known| match given {
         None => Ok(known),
         Some(value) if (1..=WAITING_ROOM_BUYERS_MAX).contains(&value.into()) => Ok(value),
@@ -140,10 +132,6 @@ fn replace(
     Ok(Expectation {
         people: pick("people", people, known.people)?,
         arrivals_per_minute: pick("arrivals_per_minute", arrivals, known.arrivals_per_minute)?,
-        purchases_per_minute: pick(
-            "purchases_per_minute",
-            purchases,
-            known.purchases_per_minute,
-        )?,
+        purchases_per_minute: pick("purchases_per_minute", purchases, known.purchases_per_minute)?,
     })
 }

@@ -49,10 +49,7 @@ impl Opening {
         if let Some(next) = phases.iter().position(|it| it.opens_at > now) {
             return phases.swap_remove(next);
         }
-        phases
-            .pop()
-            .filter(|_| own.opens_at >= NEVER)
-            .unwrap_or(own)
+        phases.pop().filter(|_| own.opens_at >= NEVER).unwrap_or(own)
     }
 
     pub(super) fn view(&self, tour: &Tour, now: Timestamp) -> NextSale {
@@ -74,10 +71,7 @@ impl Opening {
     /// The tickets and the admission rate of a phase, or else the sums over the nights that still sell. There is no
     /// rate if one of these has no waiting room.
     fn supply(&self, context: &Context, tour: &Tour) -> Result<(u64, Option<u32>), Problem> {
-        let (view, now) = (
-            tour.members.view(context, &tour.night)?,
-            context.backend.now(),
-        );
+        let (view, now) = (tour.members.view(context, &tour.night)?, context.backend.now());
         let rate = |it: &EventRecord| it.plan.rules.queue.as_ref().map(|it| it.admit_per_minute);
         let id = text::id(self.record.plan.event.0);
         if let Some(phase) = view.phases.iter().find(|it| it.phase_id == id) {

@@ -41,9 +41,7 @@ impl Rates<'_> {
 
     /// `remedy` begins with a lower admission rate, which needs a waiting room.
     fn slow_down(&self, remedy: &'static str) -> &'static str {
-        self.demand
-            .admissions
-            .map_or(self.t.no_room_remedy, |_| remedy)
+        self.demand.admissions.map_or(self.t.no_room_remedy, |_| remedy)
     }
 
     pub(super) fn mail(&self, is_dev: bool) -> Row {

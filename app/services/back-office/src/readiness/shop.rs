@@ -63,10 +63,7 @@ impl Shop<'_> {
 
     /// One row, but one for each check that could not run.
     fn problems(&self, alarm: &ListedAlarm) -> Vec<(Check, Row)> {
-        let (kind, view) = (
-            alarm.episode.kind,
-            after_sale::alarms::view(alarm, self.language),
-        );
+        let (kind, view) = (alarm.episode.kind, after_sale::alarms::view(alarm, self.language));
         let row = |verdict, causes: &[Cause]| {
             let row = Row::new(verdict, &view.title, &view.remedy).with_detail(&view.effect);
             row.with_causes(causes.iter().map(|it| it.text.clone()).collect())
@@ -78,8 +75,7 @@ impl Shop<'_> {
         }
         let unchecked = alarm.causes.chunks(1).map(|cause| {
             let mut kinds = AlarmKind::ALL.iter().copied();
-            let about =
-                kinds.find(|it| cause[0].text.starts_with(&Alarm::unchecked(*it, "").cause));
+            let about = kinds.find(|it| cause[0].text.starts_with(&Alarm::unchecked(*it, "").cause));
             (about.map_or(Check::Shop, check_of), row(Risk, cause))
         });
         unchecked.collect()
@@ -157,9 +153,7 @@ impl Shop<'_> {
         let (t, config) = (self.t, &self.context.config);
         self.opening.record.plan.rules.queue.as_ref()?;
         Some(match config.challenge {
-            ChallengeMode::Off | ChallengeMode::Trivial => {
-                Row::new(Risk, t.no_challenge, t.no_challenge_remedy)
-            }
+            ChallengeMode::Off | ChallengeMode::Trivial => Row::new(Risk, t.no_challenge, t.no_challenge_remedy),
             _ if config.human_check.is_some() => Row::ready(t.captcha),
             _ => Row::ready(t.proof_of_work),
         })

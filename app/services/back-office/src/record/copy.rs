@@ -55,9 +55,7 @@ pub fn start(context: &Context) -> Result<StartView, Problem> {
     }
     size += read_catalogue(&*context.backend, |catalogue| {
         let archived = catalogue.archive().events();
-        archived
-            .map(|it| it.seats + it.contents.orders)
-            .sum::<u64>()
+        archived.map(|it| it.seats + it.contents.orders).sum::<u64>()
     });
     Ok(StartView {
         cursor,
@@ -83,10 +81,7 @@ pub async fn part(
             let found = Box::pin(reader.context.read_event(event, read)).await?;
             let (keys, next) = found.unwrap_or_default();
             let after = || first_moved(&reader.context, EventId(event.0.checked_add(1)?));
-            (
-                keys,
-                next.map(|from| Position::Moved(event, from)).or_else(after),
-            )
+            (keys, next.map(|from| Position::Moved(event, from)).or_else(after))
         }
         position => {
             let find = move |reader: &Reader| live_keys(&reader.context, position, &layout_of);
@@ -96,10 +91,7 @@ pub async fn part(
             } else {
                 // A shard can drop an event before this node's catalogue has archived it.
                 let context = &reader.context;
-                context
-                    .backend
-                    .catch_up(SYSTEM, context.config.limits.deadline)
-                    .await?;
+                context.backend.catch_up(SYSTEM, context.config.limits.deadline).await?;
                 (keys, first_moved(context, EventId(0)))
             }
         }
@@ -166,11 +158,7 @@ fn live_keys(
             let next = add_events(context, from, &mut keys);
             Some(next.map_or_else(|| first_orders(ShardId(1)), Position::Events))
         }
-        Position::Orders {
-            shard,
-            layout,
-            slice,
-        } => {
+        Position::Orders { shard, layout, slice } => {
             let exists = add_orders(context, shard, slice, &mut keys)?;
             // Compared after reading, because the state can be replaced at any time.
             Some(match (layout_of(shard) == layout, exists) {
@@ -183,15 +171,13 @@ fn live_keys(
                 },
             })
         }
-        Position::Imported(shard, event, ticket) => {
-            match add_imported(context, shard, (event, ticket), &mut keys)? {
-                Some((event, ticket)) => Some(Position::Imported(shard, event, ticket)),
-                None => {
-                    let is_last = shard.0 >= context.router()?.count();
-                    (!is_last).then(|| first_orders(ShardId(shard.0 + 1)))
-                }
+        Position::Imported(shard, event, ticket) => match add_imported(context, shard, (event, ticket), &mut keys)? {
+            Some((event, ticket)) => Some(Position::Imported(shard, event, ticket)),
+            None => {
+                let is_last = shard.0 >= context.router()?.count();
+                (!is_last).then(|| first_orders(ShardId(shard.0 + 1)))
             }
-        }
+        },
     };
     Ok((keys, next))
 }
@@ -212,12 +198,7 @@ fn add_events(context: &Context, from: EventId, keys: &mut Keys) -> Option<Event
 }
 
 /// Returns `false` after the last slice.
-fn add_orders(
-    context: &Context,
-    shard: ShardId,
-    slice: u128,
-    keys: &mut Keys,
-) -> Result<bool, Problem> {
+fn add_orders(context: &Context, shard: ShardId, slice: u128, keys: &mut Keys) -> Result<bool, Problem> {
     let part = usize::try_from(slice / ORDER_SLICES).unwrap_or(usize::MAX);
     let mut found = Vec::new();
     let exists = context.read(shard, |ledger, _| {
@@ -266,11 +247,9 @@ impl Position {
                 layout,
                 slice,
             }),
-            ("imported", &[shard, event, ticket]) => Some(Self::Imported(
-                shard_of(shard)?,
-                EventId(event),
-                TicketId(ticket),
-            )),
+            ("imported", &[shard, event, ticket]) => {
+                Some(Self::Imported(shard_of(shard)?, EventId(event), TicketId(ticket)))
+            }
             ("moved", &[event, from]) => Some(Self::Moved(EventId(event), from)),
             _ => None,
         }
@@ -281,11 +260,7 @@ impl fmt::Display for Position {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Events(event) => write!(f, "events-{:x}", event.0),
-            Self::Orders {
-                shard,
-                layout,
-                slice,
-            } => write!(f, "orders-{:x}-{layout:x}-{slice:x}", shard.0),
+            Self::Orders { shard, layout, slice } => write!(f, "orders-{:x}-{layout:x}-{slice:x}", shard.0),
             Self::Moved(event, from) => write!(f, "moved-{:x}-{from:x}", event.0),
             Self::Imported(shard, event, ticket) => {
                 write!(f, "imported-{:x}-{:x}-{:x}", shard.0, event.0, ticket.0)

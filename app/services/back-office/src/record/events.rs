@@ -4,8 +4,7 @@ use after_sale::feed::sale_name;
 use api_types::orders::currency;
 use api_types::problem::Problem;
 use api_types::record::{
-    AreaDayRow, DayRow, EventRow, Page, PhaseRow, Rows, SeatRow, SectionRow, SectionVersion,
-    TicketTypeRow,
+    AreaDayRow, DayRow, EventRow, Page, PhaseRow, Rows, SeatRow, SectionRow, SectionVersion, TicketTypeRow,
 };
 use base::Context;
 use base::archive::OpenEvent;
@@ -53,12 +52,11 @@ pub(super) fn add_event(record: &EventRecord, rows: &mut Rows) {
     let (id, details) = (text::id(record.plan.event.0), &record.details);
     let stated = |text: &String| (!text.is_empty()).then(|| text.clone());
     let types = (0..=u16::MAX).zip(&details.ticket_types);
-    rows.ticket_types
-        .extend(types.map(|(type_no, known)| TicketTypeRow {
-            event_id: id.clone(),
-            type_no,
-            name: known.name.clone(),
-        }));
+    rows.ticket_types.extend(types.map(|(type_no, known)| TicketTypeRow {
+        event_id: id.clone(),
+        type_no,
+        name: known.name.clone(),
+    }));
     add_days(record, rows);
     let currency = currency(record);
     rows.events.push(EventRow {
@@ -160,8 +158,7 @@ fn section_rows(context: &Context, record: &EventRecord, numbers: &[u16]) -> Res
     let places = Places::of(context, record)?;
     for section in numbers.iter().copied().map(SectionNo) {
         let plan = record.plan.section(section);
-        let plan =
-            plan.ok_or_else(|| Problem::field("numbers", "the event has no such section"))?;
+        let plan = plan.ok_or_else(|| Problem::field("numbers", "the event has no such section"))?;
         let (version, area) = (version(record, section), record.details.area_of(section));
         page.rows.sections.push(SectionRow {
             event_id: version.event_id,
@@ -235,8 +232,6 @@ pub(super) fn add_seats(
 /// Whether the seat has a valid ticket, which may be listed for resale.
 fn is_sold(ledger: &Ledger, key: SectionKey, seat: SeatNo) -> bool {
     let seats = ledger.seats();
-    let status = seats
-        .section(key)
-        .and_then(|section| section.state_of(seat));
+    let status = seats.section(key).and_then(|section| section.state_of(seat));
     status == Some(SeatStatus::Sold) || seats.ticket_on_sale(key, seat).is_some()
 }

@@ -149,18 +149,13 @@ impl Keys {
             match context.any_event_or_phase(*event) {
                 Some(AnyEvent::Live(record)) => live.push(record),
                 Some(AnyEvent::Archived(summary)) => archived.push(summary),
-                None => page
-                    .deleted_events
-                    .extend(keys.has_event.then(|| text::id(event.0))),
+                None => page.deleted_events.extend(keys.has_event.then(|| text::id(event.0))),
             }
         }
         // A shard that has restored an event can change it, and no later fact would correct the rows from its file.
         let is_restoring = read_catalogue(&*context.backend, |catalogue| {
             let status = |it: &Arc<ArchivedEvent>| catalogue.archive().status(it.event);
-            archived
-                .iter()
-                .map(status)
-                .any(|it| it != ArchiveStatus::Archived)
+            archived.iter().map(status).any(|it| it != ArchiveStatus::Archived)
         });
         let ids = live.iter().map(|record| record.plan.event).collect();
         let Some(watch) = MoveWatch::begin(context, ids)?.filter(|_| !is_restoring) else {
@@ -177,17 +172,8 @@ impl Keys {
 type Partial = (Page, Vec<Arc<ArchivedEvent>>);
 
 impl EventKeys {
-    fn add_rows(
-        &self,
-        context: &Context,
-        record: &EventRecord,
-        page: &mut Page,
-    ) -> Result<(), Problem> {
-        let (event, places, rows) = (
-            record.plan.event,
-            Places::of(context, record)?,
-            &mut page.rows,
-        );
+    fn add_rows(&self, context: &Context, record: &EventRecord, page: &mut Page) -> Result<(), Problem> {
+        let (event, places, rows) = (record.plan.event, Places::of(context, record)?, &mut page.rows);
         if self.has_event {
             events::add_event(record, rows);
         }

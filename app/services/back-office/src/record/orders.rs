@@ -30,11 +30,7 @@ pub(super) fn add(
     };
     let order_id = text::id(id.0);
     let valid = booking.items.iter().filter(|item| item.is_valid);
-    let channel = if order.is_by_office() {
-        "box_office"
-    } else {
-        "online"
-    };
+    let channel = if order.is_by_office() { "box_office" } else { "online" };
     rows.orders.push(OrderRow {
         id: order_id.clone(),
         event_id: text::id(order.event.0),
@@ -73,10 +69,7 @@ fn read(ledger: &Ledger, id: OrderId) -> Option<(Order, Booking)> {
     for payment in &mut booking.payments {
         let attempt = ledger.attempt(id, payment.number);
         let refund = attempt.and_then(|attempt| attempt.rare.refund());
-        let is_pending = matches!(
-            payment.state,
-            AttemptState::Refunding | AttemptState::RefundAccepted
-        );
+        let is_pending = matches!(payment.state, AttemptState::Refunding | AttemptState::RefundAccepted);
         if is_pending && refund.is_some_and(|refund| refund.failures > 0) {
             payment.state = AttemptState::RefundFailed;
         }
@@ -84,13 +77,7 @@ fn read(ledger: &Ledger, id: OrderId) -> Option<(Order, Booking)> {
     Some((order.clone(), booking))
 }
 
-fn add_money(
-    context: &Context,
-    places: &Places<'_>,
-    order_id: &str,
-    booking: &Booking,
-    rows: &mut Rows,
-) {
+fn add_money(context: &Context, places: &Places<'_>, order_id: &str, booking: &Booking, rows: &mut Rows) {
     let view = booking_view(context, Some(places.record()), booking);
     for payment in view.payments {
         rows.payments.push(PaymentRow {
@@ -124,12 +111,7 @@ fn add_money(
 }
 
 /// A row for each document and tax rate, as the monthly statement adds them up.
-fn add_receipts(
-    places: &Places<'_>,
-    order_id: &str,
-    order: &Order,
-    rows: &mut Rows,
-) -> Result<(), Problem> {
+fn add_receipts(places: &Places<'_>, order_id: &str, order: &Order, rows: &mut Rows) -> Result<(), Problem> {
     let mut position = 0;
     for document in documents::of_order(places, order, Language::EN)? {
         let seller = match &document.facts.tax {

@@ -80,27 +80,17 @@ async fn with_archive<T: Send + 'static>(
         let keys = orders.keys().copied().collect();
         let found = context.backend.find_archived(keys, deadline).await;
         if !found.is_complete {
-            return Err(Problem::new(
-                Code::NOT_READY,
-                "this node is still indexing the archive",
-            ));
+            return Err(Problem::new(Code::NOT_READY, "this node is still indexing the archive"));
         }
         if found.hits.is_empty() {
             return Ok(result);
         }
-        let hits = found
-            .hits
-            .into_iter()
-            .map(|(key, event)| (orders[&key], event));
+        let hits = found.hits.into_iter().map(|(key, event)| (orders[&key], event));
         reader.archived_orders().extend(hits);
     }
 }
 
-fn read_rows(
-    reader: &Reader,
-    numbers: &[u16],
-    unknown: &mut Unknown,
-) -> Result<PeopleView, Problem> {
+fn read_rows(reader: &Reader, numbers: &[u16], unknown: &mut Unknown) -> Result<PeopleView, Problem> {
     let (context, mut view) = (&reader.context, PeopleView::default());
     for &number in numbers {
         let stored = stored(reader, number, unknown)?;

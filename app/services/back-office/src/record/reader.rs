@@ -41,8 +41,6 @@ impl Reader {
 
     /// Orders with a contact that were found in the archive. Contacts are compared often, and an order never changes its event.
     pub(super) fn archived_orders(&self) -> MutexGuard<'_, BTreeMap<OrderId, EventId>> {
-        self.archived_orders
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
+        self.archived_orders.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

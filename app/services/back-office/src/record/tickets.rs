@@ -19,12 +19,7 @@ pub(super) fn is_recorded(context: &Context, id: TicketId) -> Result<bool, Probl
 }
 
 /// Adds the rows of a sold or imported ticket. If this node has not issued it yet, a later fact adds them.
-pub(super) fn add(
-    context: &Context,
-    event: EventId,
-    id: TicketId,
-    rows: &mut Rows,
-) -> Result<(), Problem> {
+pub(super) fn add(context: &Context, event: EventId, id: TicketId, rows: &mut Rows) -> Result<(), Problem> {
     context.read(id.shard(), |ledger, _| {
         let Some((ticket, scans)) = read(context, ledger, event, id) else {
             return;
@@ -51,12 +46,7 @@ pub(super) fn add(
     })
 }
 
-fn read(
-    context: &Context,
-    ledger: &Ledger,
-    event: EventId,
-    id: TicketId,
-) -> Option<(TicketRow, Vec<RecordedScan>)> {
+fn read(context: &Context, ledger: &Ledger, event: EventId, id: TicketId) -> Option<(TicketRow, Vec<RecordedScan>)> {
     let tickets = ledger.tickets();
     let sold = tickets.get(id);
     let (shown_id, is_valid, scans) = match &sold {

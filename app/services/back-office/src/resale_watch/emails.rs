@@ -10,12 +10,7 @@ use sale::events::tour::Members;
 
 use crate::texts::ResaleMailTexts;
 
-pub(super) fn review(
-    context: &Context,
-    record: &EventRecord,
-    tickets: u32,
-    language: Language,
-) -> Email {
+pub(super) fn review(context: &Context, record: &EventRecord, tickets: u32, language: Language) -> Email {
     let t = ResaleMailTexts::of(language);
     // The nights of a tour have the same name.
     let name = match record.details.starts_at {

@@ -130,11 +130,7 @@ impl WatchedEvent {
     pub fn note(&mut self, result: Result<(), Problem>, now: Timestamp) {
         if let Err(problem) = result {
             let event = self.record.plan.event;
-            tracing::warn!(
-                ?event,
-                ?problem,
-                "the check for resellers is repeated later"
-            );
+            tracing::warn!(?event, ?problem, "the check for resellers is repeated later");
             (self.failed_at, self.applied) = (Some(now), None);
         }
     }
@@ -155,8 +151,7 @@ impl WatchedEvent {
         }
         let is_audited = self.audit_number != progress.audit_number;
         self.audit_number = progress.audit_number;
-        let may_be_decided =
-            is_new || is_audited || totals.orders != before.orders || totals.sold != before.sold;
+        let may_be_decided = is_new || is_audited || totals.orders != before.orders || totals.sold != before.sold;
         if let Some(review) = self.review.as_mut().filter(|_| may_be_decided) {
             review.is_outdated = review.undecided.has_old_rules(context, &self.record);
             self.watch.suspicious_tickets = review.undecided.tickets(context)?;

@@ -7,8 +7,7 @@ use std::collections::BTreeSet;
 use after_sale::holders::check_count;
 use api_types::after_sale::{MoveQuery, MoveRequest, MovedTicket};
 use api_types::batches::{
-    MOVED_ORDERS_MAX, OrderMove, OrderMoveResult, ReseatingApplyAnswer, ReseatingApplyRequest,
-    TicketMove,
+    MOVED_ORDERS_MAX, OrderMove, OrderMoveResult, ReseatingApplyAnswer, ReseatingApplyRequest, TicketMove,
 };
 use api_types::office::BlockingRequest;
 use api_types::problem::{Code, Problem};
@@ -46,11 +45,7 @@ pub async fn apply(
     let event = parse_event_id(event_id)?;
     let record = context.event_to_change(event).await?;
     context.require(&caller, Task::Orders, &record)?;
-    validate_moves(
-        &record,
-        &unused_seats(&record, &request.seats)?,
-        &request.orders,
-    )?;
+    validate_moves(&record, &unused_seats(&record, &request.seats)?, &request.orders)?;
     // First, so that a seat is not for sale when its ticket leaves it.
     let block = BlockingRequest {
         block: request.seats,
@@ -63,10 +58,7 @@ pub async fn apply(
         .iter()
         .map(|order| budget.attempt(move_order(context, caller, &audit, event, order)))
         .collect();
-    let results: Vec<_> = futures::stream::iter(attempts)
-        .buffered(MOVES_AT_ONCE)
-        .collect()
-        .await;
+    let results: Vec<_> = futures::stream::iter(attempts).buffered(MOVES_AT_ONCE).collect().await;
     let results = request.orders.iter().zip(results);
     let orders = results.map(|(order, result)| OrderMoveResult {
         order_id: order.order_id.clone(),
@@ -78,11 +70,7 @@ pub async fn apply(
     })
 }
 
-fn validate_moves(
-    record: &EventRecord,
-    unused: &BTreeSet<Seat>,
-    orders: &[OrderMove],
-) -> Result<(), Problem> {
+fn validate_moves(record: &EventRecord, unused: &BTreeSet<Seat>, orders: &[OrderMove]) -> Result<(), Problem> {
     at_most("orders", orders.len(), MOVED_ORDERS_MAX)?;
     let mut listed = BTreeSet::new();
     for (number, order) in orders.iter().enumerate() {
@@ -90,10 +78,7 @@ fn validate_moves(
         let id = text::parse_order(&order.order_id);
         let id = id.ok_or_else(|| Problem::field(field("order_id"), "not the id of an order"))?;
         if !listed.insert(id) {
-            return Err(Problem::field(
-                field("order_id"),
-                "this order is listed twice",
-            ));
+            return Err(Problem::field(field("order_id"), "this order is listed twice"));
         }
         check_count(&field("tickets"), order.tickets.len())?;
         for (number, ticket) in order.tickets.iter().enumerate() {
@@ -103,10 +88,7 @@ fn validate_moves(
             }
             let unknown = || Problem::new(Code::SEAT_UNKNOWN, "no such seat").at(field("seat_id"));
             if unused.contains(&named_seat(record, &ticket.seat_id).ok_or_else(unknown)?) {
-                return Err(Problem::field(
-                    field("seat_id"),
-                    "this seat is one of `seats`",
-                ));
+                return Err(Problem::field(field("seat_id"), "this seat is one of `seats`"));
             }
         }
     }
@@ -140,15 +122,7 @@ async fn move_order(
             pay_out: None,
             event_id: None,
         };
-        moves::create(
-            context,
-            caller,
-            audit.clone(),
-            id,
-            MoveQuery { check: false },
-            request,
-        )
-        .await?;
+        moves::create(context, caller, audit.clone(), id, MoveQuery { check: false }, request).await?;
     }
     Ok(())
 }

@@ -56,10 +56,7 @@ impl<'a> Exchange<'a> {
         request: &'a MoveRequest,
     ) -> Result<Self, Problem> {
         if context.is_archive() {
-            return Err(Problem::new(
-                Code::SALE_CLOSED,
-                "the order's event is archived",
-            ));
+            return Err(Problem::new(Code::SALE_CLOSED, "the order's event is archived"));
         }
         let unknown = || Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id");
         let target = context.event_on_sale(text::parse_event(event).ok_or_else(unknown)?)?;
@@ -102,10 +99,7 @@ impl<'a> Exchange<'a> {
             if corrected_recipient(context, self.order)?.is_some() {
                 Box::pin(follow(context, &self.target, new)).await?;
             }
-            (
-                price.map_or(self.order.amount(), |it| Money(it.amount)),
-                Some(new),
-            )
+            (price.map_or(self.order.amount(), |it| Money(it.amount)), Some(new))
         };
         Ok(MoveAnswer {
             before: Price::of(self.record, self.order.amount().0),
@@ -127,10 +121,7 @@ impl<'a> Exchange<'a> {
 
     fn new_order(&self, home: ShardId) -> OrderId {
         let key = json!([text::id(self.order.id.0), self.request]).to_string();
-        OrderId::new(
-            home,
-            id_of_key("usher exchange 1", self.caller.person.0, &key),
-        )
+        OrderId::new(home, id_of_key("usher exchange 1", self.caller.person.0, &key))
     }
 
     /// The order that the same request has opened.
@@ -139,10 +130,7 @@ impl<'a> Exchange<'a> {
         let Some(home) = context.current_home(&self.target.plan, buyer).await? else {
             return Ok(None);
         };
-        context
-            .backend
-            .catch_up(home, context.config.limits.deadline)
-            .await?;
+        context.backend.catch_up(home, context.config.limits.deadline).await?;
         let id = self.new_order(home);
         context.read(home, |ledger, _| ledger.order(id).map(|order| order.id))
     }
@@ -164,9 +152,7 @@ impl<'a> Exchange<'a> {
             ("order.exchange", format!("{from} for {new}")),
             ("office.reserve", format!("{event} for {new}")),
         ] {
-            context
-                .add_audit_entry(audit.entry(context, action, about))
-                .await?;
+            context.add_audit_entry(audit.entry(context, action, about)).await?;
         }
         self.copy_personal_data(&exchange).await?;
         let command = cleared.into_command();
@@ -200,10 +186,7 @@ impl<'a> Exchange<'a> {
             return Ok(None);
         }
         let held = held_tickets(self.context, self.order, customer)?;
-        Ok(tickets
-            .iter()
-            .all(|it| held.contains(it))
-            .then_some(customer))
+        Ok(tickets.iter().all(|it| held.contains(it)).then_some(customer))
     }
 
     /// The rules that the ledger cannot check.
@@ -226,24 +209,14 @@ impl<'a> Exchange<'a> {
         let (context, from, target) = (self.context, self.order.id, &*self.target);
         self.check_possible().await?;
         let seats = NewSeats::read(context, self.request, self.record, self.order, target)?;
-        let value = context.read(from.home(), |ledger, _| {
-            ledger.ticket_value(from, &seats.tickets)
-        })?;
+        let value = context.read(from.home(), |ledger, _| ledger.ticket_value(from, &seats.tickets))?;
         let value = value.map_err(rejections::problem)?;
         companions::check_change(self.record, Some(self.order), &seats.tickets, &[])?;
         companions::check_change(target, None, &[], &seats.typed)?;
         let (buyer, places) = (self.order.buyer, seats.places());
         conditions::check_types(target, &places, Vec::new(), "tickets")?;
         conditions::check_order(context, target, buyer, &places, &[Need::Adult]).await?;
-        conditions::check_change(
-            context,
-            self.record,
-            buyer,
-            Some(self.order),
-            &seats.tickets,
-            &[],
-        )
-        .await?;
+        conditions::check_change(context, self.record, buyer, Some(self.order), &seats.tickets, &[]).await?;
         let home = context.known_home(&target.plan, Claimant::Person(value.buyer));
         let mut shards = seats.shards();
         shards.insert(from.home());
@@ -271,10 +244,7 @@ impl<'a> Exchange<'a> {
         };
         let are_moved = self.other_customer(&exchange.tickets)?.is_some();
         let counts = |why: &Rejection| !(are_moved && matches!(why, Rejection::TicketNotOfHolder));
-        check_in_shards(context, shards, |it| {
-            it.check_exchange(&exchange).err().filter(counts)
-        })
-        .await?;
+        check_in_shards(context, shards, |it| it.check_exchange(&exchange).err().filter(counts)).await?;
         Ok(exchange)
     }
 
@@ -302,10 +272,7 @@ impl<'a> Exchange<'a> {
     /// The customer as a clerk has entered them, a corrected email address, the billing address, names and answers.
     async fn copy_personal_data(&self, exchange: &ExchangeTickets) -> Result<(), Problem> {
         let (context, person, order) = (self.context, self.order.buyer, exchange.order);
-        context
-            .backend
-            .catch_up(SYSTEM, context.config.limits.deadline)
-            .await?;
+        context.backend.catch_up(SYSTEM, context.config.limits.deadline).await?;
         let (profile, address) = read_people(&*context.backend, |people, _| {
             let file = people.order_file(person, exchange.from);
             (
@@ -315,11 +282,7 @@ impl<'a> Exchange<'a> {
         });
         let event = self.target.plan.event;
         if let Some(profile) = profile {
-            let command = PeopleCommand::SetCustomer {
-                person,
-                order,
-                profile,
-            };
+            let command = PeopleCommand::SetCustomer { person, order, profile };
             context.store_for(event, None, command).await?;
         }
         if let Some(address) = address.filter(|address| !address.is_empty()) {
@@ -351,21 +314,15 @@ fn kept_prices(order: &Order, tickets: &[TicketId], value: &TicketValue) -> Vec<
 }
 
 /// The prices of the new date. The tickets in `complimentary` stay free.
-fn list_prices(
-    target: &EventRecord,
-    seats: &NewSeats,
-    complimentary: PlaceMask,
-) -> Result<Vec<Money>, Problem> {
-    let prices = (0..=u8::MAX)
-        .zip(&seats.typed)
-        .map(|(place, &((section, _), kind))| {
-            let price = target.plan.section(section)?.price_of_type(kind)?;
-            Some(if complimentary.contains(place) {
-                Money::ZERO
-            } else {
-                price
-            })
-        });
+fn list_prices(target: &EventRecord, seats: &NewSeats, complimentary: PlaceMask) -> Result<Vec<Money>, Problem> {
+    let prices = (0..=u8::MAX).zip(&seats.typed).map(|(place, &((section, _), kind))| {
+        let price = target.plan.section(section)?.price_of_type(kind)?;
+        Some(if complimentary.contains(place) {
+            Money::ZERO
+        } else {
+            price
+        })
+    });
     prices
         .collect::<Option<_>>()
         .ok_or_else(|| rejections::problem(Rejection::OrderInvalid))

@@ -13,9 +13,7 @@ mod sitting;
 
 use std::collections::BTreeSet;
 
-use api_types::after_sale::{
-    KeptOrder, ReseatedOrder, ReseatedTicket, ReseatingRequest, ReseatingView,
-};
+use api_types::after_sale::{KeptOrder, ReseatedOrder, ReseatedTicket, ReseatingRequest, ReseatingView};
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::auth::Task;
@@ -98,19 +96,13 @@ fn unused_seats(record: &EventRecord, ids: &[String]) -> Result<BTreeSet<Seat>, 
     }
     check_seats_count("seats", ids)?;
     let seat = |(number, id): (usize, &String)| {
-        let unknown =
-            || Problem::new(Code::SEAT_UNKNOWN, "no such seat").at(format!("seats[{number}]"));
+        let unknown = || Problem::new(Code::SEAT_UNKNOWN, "no such seat").at(format!("seats[{number}]"));
         named_seat(record, id).ok_or_else(unknown)
     };
     ids.iter().enumerate().map(seat).collect()
 }
 
-fn reseated_order(
-    record: &EventRecord,
-    order: &Order,
-    placed: Option<Placed>,
-    name: Option<String>,
-) -> ReseatedOrder {
+fn reseated_order(record: &EventRecord, order: &Order, placed: Option<Placed>, name: Option<String>) -> ReseatedOrder {
     let placed = placed.filter(|_| !order.is_used);
     let error = match (order.is_used, &placed) {
         (true, _) => Some(Code::TICKET_USED.error),

@@ -102,10 +102,7 @@ async fn check_in_ledgers(
     if is_new {
         let mut others = seats.shards();
         others.remove(&home);
-        check_in_shards(context, others, |it| {
-            it.check_moved_seats(order, moved).err()
-        })
-        .await?;
+        check_in_shards(context, others, |it| it.check_moved_seats(order, moved).err()).await?;
     }
     Ok(is_new)
 }
@@ -137,12 +134,7 @@ async fn propose(
     Ok(())
 }
 
-fn move_command(
-    request: &MoveRequest,
-    seats: &NewSeats,
-    order: &Order,
-    clerk: Caller,
-) -> MoveTickets {
+fn move_command(request: &MoveRequest, seats: &NewSeats, order: &Order, clerk: Caller) -> MoveTickets {
     let method = seats.way.map(|way| way.method(clerk.person.0));
     MoveTickets {
         order: order.id,

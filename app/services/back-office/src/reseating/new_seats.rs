@@ -45,13 +45,9 @@ impl NewSeats {
             let field = |name: &str| format!("tickets[{number}]{name}");
             let seat = read_seat(ticket, target, field)?;
             if seat.1.is_some() && all.iter().any(|(_, (it, _))| *it == seat) {
-                return Err(Problem::field(
-                    field(".seat_id"),
-                    "this seat is listed twice",
-                ));
+                return Err(Problem::field(field(".seat_id"), "this seat is listed twice"));
             }
-            let unknown =
-                || Problem::new(Code::TICKET_UNKNOWN, "no such ticket").at(field(".ticket_id"));
+            let unknown = || Problem::new(Code::TICKET_UNKNOWN, "no such ticket").at(field(".ticket_id"));
             let id = text::parse_ticket(&ticket.ticket_id).ok_or_else(unknown)?;
             let from = section_of(order, id);
             if target.plan.is_extra(seat.0) || from.is_some_and(|it| record.plan.is_extra(it)) {
@@ -100,35 +96,18 @@ impl NewSeats {
         request: &MoveRequest,
     ) -> Result<(), Problem> {
         // The ledger refuses void tickets, unless the request is a repetition.
-        if !self
-            .tickets
-            .iter()
-            .all(|id| order.tickets().any(|it| it == *id))
-        {
+        if !self.tickets.iter().all(|id| order.tickets().any(|it| it == *id)) {
             return Ok(());
         }
         let places = self.places();
         // Holders who are reseated at the same price keep their types in any category.
         let is_chosen = |it: &MovedTicket| it.ticket_type.is_some() || it.section.is_some();
         if request.price.is_some() || request.tickets.iter().any(is_chosen) {
-            let place = |id: &TicketId| {
-                Some((
-                    section_of(order, *id)?,
-                    order.ticket_price(*id)?.ticket_type,
-                ))
-            };
+            let place = |id: &TicketId| Some((section_of(order, *id)?, order.ticket_price(*id)?.ticket_type));
             let present = self.tickets.iter().filter_map(place).collect();
             conditions::check_types(record, &places, present, "tickets")?;
         }
-        conditions::check_change(
-            context,
-            record,
-            order.buyer,
-            Some(order),
-            &self.tickets,
-            &places,
-        )
-        .await
+        conditions::check_change(context, record, order.buyer, Some(order), &self.tickets, &places).await
     }
 
     pub fn types(&self) -> Vec<u8> {
@@ -154,9 +133,7 @@ fn choose_tiers(
     moved: &mut [(TicketId, TypedSeat)],
 ) -> Result<(), Problem> {
     for area in &target.details.areas {
-        let is_own = |section: &SectionNo| {
-            order.event == target.plan.event && area.sections().any(|it| it == *section)
-        };
+        let is_own = |section: &SectionNo| order.event == target.plan.event && area.sections().any(|it| it == *section);
         let mut entering = Vec::new();
         for (id, ((section, _), _)) in moved
             .iter_mut()
@@ -215,8 +192,7 @@ fn read_seat(
             Ok((section, Some(seat)))
         }
         (None, Some(name)) => {
-            let unknown =
-                || Problem::new(Code::SECTION_UNKNOWN, "no such section").at(field(".section"));
+            let unknown = || Problem::new(Code::SECTION_UNKNOWN, "no such section").at(field(".section"));
             let section = record.section_no(name).ok_or_else(unknown)?;
             let detail = "this section has numbered seats; name one in seat_id";
             match record.plan.section(section).ok_or_else(unknown)?.layout {

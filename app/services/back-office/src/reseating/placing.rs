@@ -76,11 +76,7 @@ impl Room {
             return near;
         }
         let tight = tight.place_all(orders);
-        if faults(&tight) < faults(&near) {
-            tight
-        } else {
-            near
-        }
+        if faults(&tight) < faults(&near) { tight } else { near }
     }
 
     fn place_all(mut self, orders: &[Vec<Chair>]) -> Vec<Option<Placed>> {

@@ -77,11 +77,7 @@ impl Order {
 }
 
 impl Sitting {
-    pub fn read(
-        context: &Context,
-        places: &Places<'_>,
-        unused: &BTreeSet<Seat>,
-    ) -> Result<Self, Problem> {
+    pub fn read(context: &Context, places: &Places<'_>, unused: &BTreeSet<Seat>) -> Result<Self, Problem> {
         let plan = &places.record().plan;
         let event = plan.event;
         let mut free: Vec<Seat> = Vec::new();
@@ -108,11 +104,7 @@ impl Sitting {
             let key = SectionKey { event, section };
             // The seat of a resale listing is for sale, and its ticket is still valid.
             sold.extend(context.read(shard, |ledger, _| {
-                Sold::of(
-                    ledger,
-                    ledger.seats().ticket_on_sale(key, seat)?.id,
-                    (section, seat),
-                )
+                Sold::of(ledger, ledger.seats().ticket_on_sale(key, seat)?.id, (section, seat))
             })?);
             match sitting_on(context, shard, key, seat)? {
                 Some(Taken::Sold(ticket)) => sold.push(ticket),
@@ -167,14 +159,8 @@ enum Taken {
 }
 
 /// `None` if the seat is not taken.
-fn sitting_on(
-    context: &Context,
-    shard: ShardId,
-    section: SectionKey,
-    seat: SeatNo,
-) -> Result<Option<Taken>, Problem> {
-    let Some(leg) = context.read(shard, |ledger, _| ledger.seats().leg_of_seat(section, seat))?
-    else {
+fn sitting_on(context: &Context, shard: ShardId, section: SectionKey, seat: SeatNo) -> Result<Option<Taken>, Problem> {
+    let Some(leg) = context.read(shard, |ledger, _| ledger.seats().leg_of_seat(section, seat))? else {
         return Ok(None);
     };
     let id = leg.key.order;
@@ -182,16 +168,14 @@ fn sitting_on(
         Some(order) if order.is_reservation() && order.phase() == OrderPhase::Held => {
             Ok(Some(Taken::Kept(id, order.buyer)))
         }
-        Some(order) if order.is_paid() && leg.state == LegState::Sold => {
-            context.read(shard, |ledger, _| {
-                let LegSeats::Numbered(seats) = &leg.seats else {
-                    return None;
-                };
-                let ordinal = seats.as_slice().iter().position(|known| *known == seat)?;
-                let ticket = *order.leg_tickets(usize::from(leg.key.leg)).get(ordinal)?;
-                Sold::of(ledger, ticket, (section.section, seat)).map(Taken::Sold)
-            })
-        }
+        Some(order) if order.is_paid() && leg.state == LegState::Sold => context.read(shard, |ledger, _| {
+            let LegSeats::Numbered(seats) = &leg.seats else {
+                return None;
+            };
+            let ordinal = seats.as_slice().iter().position(|known| *known == seat)?;
+            let ticket = *order.leg_tickets(usize::from(leg.key.leg)).get(ordinal)?;
+            Sold::of(ledger, ticket, (section.section, seat)).map(Taken::Sold)
+        }),
         _ => Ok(Some(Taken::Unpaid)),
     }
 }

@@ -24,12 +24,7 @@ pub(crate) fn require_shop_admin(context: &Context, caller: &Caller) -> Result<(
     }
 }
 
-pub async fn decide(
-    context: &Context,
-    audit: AuditContext,
-    id: &str,
-    request: RestoreAnswer,
-) -> Result<(), Problem> {
+pub async fn decide(context: &Context, audit: AuditContext, id: &str, request: RestoreAnswer) -> Result<(), Problem> {
     require_shop_admin(context, &audit.caller)?;
     let order = text::parse_order(id).ok_or_else(sale::orders::unknown_order)?;
     let (decision, words) = match (request.answer, request.indexes) {
@@ -53,11 +48,7 @@ pub async fn decide(
     Box::pin(restore::decide(context, order, decision)).await
 }
 
-pub async fn resume(
-    context: &Context,
-    audit: AuditContext,
-    request: ResumeShopRequest,
-) -> Result<(), Problem> {
+pub async fn resume(context: &Context, audit: AuditContext, request: ResumeShopRequest) -> Result<(), Problem> {
     require_shop_admin(context, &audit.caller)?;
     let seen = request.fingerprint.map(|it| u64::from_str_radix(&it, 16));
     let invalid = |_| Problem::field("fingerprint", "the `fingerprint` of the list");
@@ -72,9 +63,8 @@ pub async fn resume(
 }
 
 fn problem(refusal: Refusal) -> Problem {
-    let refused = |reason: &str, detail: &'static str| {
-        Problem::new(Code::RESUME_REFUSED, detail).with("reason", reason)
-    };
+    let refused =
+        |reason: &str, detail: &'static str| Problem::new(Code::RESUME_REFUSED, detail).with("reason", reason);
     match refusal {
         Refusal::OldShopAnswers { address } => {
             let detail = "the old shop still answers; stop it, or set `force`";

@@ -8,9 +8,8 @@ use after_sale::restore::{
 use api_types::orders::Price;
 use api_types::problem::Problem;
 use api_types::restore::{
-    DECISIONS_LISTED_MAX, LOSSES_PER_PAGE, LossList, LossView, LossViewKind, RestoreDecision,
-    RestoreQuery, RestoreQuestion, RestoreTicket, RestoreView, RestoredEvent, UnreadAccountCause,
-    UnreadAccountView,
+    DECISIONS_LISTED_MAX, LOSSES_PER_PAGE, LossList, LossView, LossViewKind, RestoreDecision, RestoreQuery,
+    RestoreQuestion, RestoreTicket, RestoreView, RestoredEvent, UnreadAccountCause, UnreadAccountView,
 };
 use base::Context;
 use base::archive::AnyEvent;
@@ -23,11 +22,7 @@ use locale::format::known;
 use crate::home::most_common_zone;
 
 /// An open shop is not compared with its providers: all of its new payments would be read.
-pub async fn show(
-    context: &Context,
-    caller: Caller,
-    query: RestoreQuery,
-) -> Result<RestoreView, Problem> {
+pub async fn show(context: &Context, caller: Caller, query: RestoreQuery) -> Result<RestoreView, Problem> {
     super::require_shop_admin(context, &caller)?;
     let (losses, decisions) = if read_catalogue(&*context.backend, Catalogue::is_closed) {
         let losses = Box::pin(restore::losses(context)).await?;

@@ -21,11 +21,7 @@ const BATCH_ACCOUNTS: usize = 10_000;
 /// Leaves the system group to sign-ins.
 const COMMAND_PAUSE: Duration = Duration::from_millis(50);
 
-pub(super) async fn erase(
-    context: &Context,
-    periods: AccountPeriods,
-    erased: &mut Erased,
-) -> Result<(), Problem> {
+pub(super) async fn erase(context: &Context, periods: AccountPeriods, erased: &mut Erased) -> Result<(), Problem> {
     let awaits_first_command = read_people(&*context.backend, |people, _| {
         people.has_personal_data() && !people.records_activity()
     });
@@ -80,11 +76,7 @@ async fn propose(
 ) -> Result<(), Problem> {
     let persons = persons.to_vec();
     let command = PeopleCommand::EraseExpired { persons, periods };
-    let PeopleAcceptance::ExpiredErased {
-        inactive,
-        unclaimed,
-    } = context.propose_people(command).await?
-    else {
+    let PeopleAcceptance::ExpiredErased { inactive, unclaimed } = context.propose_people(command).await? else {
         return Err(unexpected_acceptance());
     };
     erased.inactive_accounts += u64::from(inactive);

@@ -42,11 +42,7 @@ pub(super) async fn erase(context: &Context, period_ms: u64, erased: &mut Erased
     }
 }
 
-async fn erase_in_archive(
-    context: &Context,
-    archived: &Arc<ArchivedEvent>,
-    count: &mut u64,
-) -> Result<(), Problem> {
+async fn erase_in_archive(context: &Context, archived: &Arc<ArchivedEvent>, count: &mut u64) -> Result<(), Problem> {
     let context = context.in_archive(archived).await?;
     let record = context.event(archived.event)?;
     erase_details(&context, &record, count).await

@@ -22,10 +22,7 @@ const PAGE_PERSONS: usize = 256;
 ///
 /// # Errors
 /// A replica cannot catch up, so it could lack a claim.
-pub(super) async fn remove_claimants(
-    context: &Context,
-    persons: &mut BTreeSet<BuyerId>,
-) -> Result<(), Problem> {
+pub(super) async fn remove_claimants(context: &Context, persons: &mut BTreeSet<BuyerId>) -> Result<(), Problem> {
     let (backend, deadline) = (&context.backend, context.config.limits.deadline);
     let shards: Vec<ShardId> = context.router()?.shards().collect();
     catch_up_all(&**backend, deadline).await?;
@@ -85,12 +82,7 @@ fn is_claim(ledger: &Ledger, order: &Order, is_event_unfinished: bool) -> bool {
 }
 
 /// Whether a person has received a valid ticket of one of `events`, or is offered one.
-fn has_transfer(
-    ledger: &Ledger,
-    person: BuyerId,
-    events: &BTreeSet<EventId>,
-    now: Timestamp,
-) -> bool {
+fn has_transfer(ledger: &Ledger, person: BuyerId, events: &BTreeSet<EventId>, now: Timestamp) -> bool {
     let mut tickets = ledger.tickets().handed_to(person);
     tickets.any(|(ticket, ownership)| {
         let is_theirs = ticket.buyer == person || ownership.at(now).offer_to(person).is_some();

@@ -42,10 +42,7 @@ impl Parts {
     /// Whether the number can be a year of birth, which strangers with the same name have close to each other.
     pub fn has_year(&self) -> bool {
         let number = self.number();
-        matches!(
-            (self.digits.len(), number),
-            (2, Some(50..=99)) | (4, Some(1930..=2029))
-        )
+        matches!((self.digits.len(), number), (2, Some(50..=99)) | (4, Some(1930..=2029)))
     }
 }
 

@@ -59,20 +59,12 @@ pub async fn decide(
     Ok(ReviewAnswer { delivered_at })
 }
 
-async fn find_order(
-    context: &Context,
-    caller: &Caller,
-    record: &EventRecord,
-    id: &str,
-) -> Result<Box<Order>, Problem> {
+async fn find_order(context: &Context, caller: &Caller, record: &EventRecord, id: &str) -> Result<Box<Order>, Problem> {
     let (found, _) = find_visible(context, id, caller, Task::People, true).await?;
     match found {
         found if found.event() != record.plan.event => Err(unknown_order()),
         FoundOrder::Open(order) if order.phase() == OrderPhase::Paid => Ok(order),
-        _ => Err(Problem::new(
-            Code::NOT_PAID,
-            "the order has no valid tickets",
-        )),
+        _ => Err(Problem::new(Code::NOT_PAID, "the order has no valid tickets")),
     }
 }
 
@@ -107,11 +99,7 @@ async fn record_decision(
         };
         let entry = audit.entry(context, action, text::id(id.0));
         context
-            .store_for(
-                order.event,
-                Some(entry),
-                command(unfinished.unwrap_or(until)),
-            )
+            .store_for(order.event, Some(entry), command(unfinished.unwrap_or(until)))
             .await?;
     }
     if delivery.is_some() {

@@ -10,10 +10,7 @@ use super::paid_orders::PaidOrder;
 use super::patterns::Pattern;
 
 /// The orders of an event in groups, each by time. Two orders are in one group if a chain of these links connects them.
-pub fn groups<'a>(
-    orders: impl Iterator<Item = &'a PaidOrder>,
-    patterns: &[Pattern],
-) -> Vec<Vec<&'a PaidOrder>> {
+pub fn groups<'a>(orders: impl Iterator<Item = &'a PaidOrder>, patterns: &[Pattern]) -> Vec<Vec<&'a PaidOrder>> {
     let orders: Vec<&PaidOrder> = orders.collect();
     let mut sets = Sets((0..orders.len()).collect());
     let mut buyers: BTreeMap<BuyerId, usize> = BTreeMap::new();
@@ -47,9 +44,7 @@ pub fn groups<'a>(
 }
 
 /// For each recipient of tickets of these orders, the buyers from whom they are.
-pub fn senders<'a>(
-    orders: impl Iterator<Item = &'a PaidOrder>,
-) -> BTreeMap<BuyerId, BTreeSet<BuyerId>> {
+pub fn senders<'a>(orders: impl Iterator<Item = &'a PaidOrder>) -> BTreeMap<BuyerId, BTreeSet<BuyerId>> {
     let mut senders: BTreeMap<BuyerId, BTreeSet<BuyerId>> = BTreeMap::new();
     for order in orders {
         for recipient in order.recipients.iter().filter(|it| **it != order.buyer) {

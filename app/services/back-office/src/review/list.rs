@@ -61,9 +61,7 @@ pub async fn list(
         .map(|(group, orders)| reviewed_group(context, &places, &rules, group, orders));
     Ok(OrderReviews {
         threshold: rules.threshold,
-        delivers_at: delivery_time(&record)
-            .filter(|at| *at > now)
-            .map(text::time),
+        delivers_at: delivery_time(&record).filter(|at| *at > now).map(text::time),
         groups: groups.collect(),
         more,
     })

@@ -78,9 +78,7 @@ pub fn patterns(accounts: &[Account], domains: &MailDomains) -> Vec<Pattern> {
     let all: Vec<Known<'_>> = accounts.iter().enumerate().filter_map(known).collect();
     let series = [mailboxes(&all), numbered(&all), lettered(&all), stems(&all)];
     let series = series.into_iter().flatten();
-    let mut found: Vec<Pattern> = series
-        .map(|set| pattern(Resemblance::Series, &set, None))
-        .collect();
+    let mut found: Vec<Pattern> = series.map(|set| pattern(Resemblance::Series, &set, None)).collect();
     for set in names(&all) {
         let name = set[0].account.name.as_ref();
         found.push(pattern(Resemblance::Name, &set, name));
@@ -137,9 +135,7 @@ fn runs<'a>(mut set: Set<'a>, gap: u64, number: impl Fn(&Parts) -> u64) -> Vec<S
 
 /// `ben+1@`, `ben+2@`, `b.en@`.
 fn mailboxes<'a>(all: &'a [Known<'a>]) -> Vec<Set<'a>> {
-    sets(all, |it| {
-        Some((it.parts.mailbox.clone(), it.parts.domain.clone()))
-    })
+    sets(all, |it| Some((it.parts.mailbox.clone(), it.parts.domain.clone())))
 }
 
 /// `k.brandl01@` to `k.brandl12@` at one domain.

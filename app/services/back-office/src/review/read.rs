@@ -35,8 +35,7 @@ impl KnownEvent {
             name: record.name.clone(),
             starts_at: record.details.starts_at,
             seats_max: rules.buyer_seats_max,
-            opens_at: (rules.queue.is_none() && rules.phases_until() <= rules.opens_at)
-                .then_some(rules.opens_at),
+            opens_at: (rules.queue.is_none() && rules.phases_until() <= rules.opens_at).then_some(rules.opens_at),
         }
     }
 }
@@ -78,10 +77,7 @@ fn orders_of(
                 let seats = order.admission_count(&record.plan);
                 if order.phase() == OrderPhase::Paid && !order.is_by_office() && seats > 0 {
                     for (number, leg) in order.legs.iter().enumerate() {
-                        if leg
-                            .named_section()
-                            .is_some_and(|it| !record.plan.is_extra(it))
-                        {
+                        if leg.named_section().is_some_and(|it| !record.plan.is_extra(it)) {
                             let own = (orders.len(), order.leg_key(number));
                             legs.entry(leg.shard).or_default().push(own);
                         }
@@ -134,18 +130,12 @@ fn orders_of(
 }
 
 /// The event first, and then the others of its house that are nearest to it in time.
-pub(super) async fn events(
-    context: &Context,
-    record: &EventRecord,
-) -> Result<Vec<OpenEvent>, Problem> {
+pub(super) async fn events(context: &Context, record: &EventRecord) -> Result<Vec<OpenEvent>, Problem> {
     let time = |event: &AnyEvent| match event {
         AnyEvent::Live(live) => event.starts_at().unwrap_or(live.plan.rules.opens_at),
         AnyEvent::Archived(_) => event.starts_at().unwrap_or(event.created_at()),
     };
-    let own_time = record
-        .details
-        .starts_at
-        .unwrap_or(record.plan.rules.opens_at);
+    let own_time = record.details.starts_at.unwrap_or(record.plan.rules.opens_at);
     let own = record.plan.event;
     let mut others = context.any_events(|event, house| house == record.organizer && event != own);
     others.sort_by_cached_key(|other| (time(other).0.abs_diff(own_time.0), other.id()));
@@ -161,9 +151,7 @@ pub(super) async fn events(
             continue;
         };
         for shard in context.router()?.shards() {
-            seats += open
-                .context
-                .read(shard, |ledger, _| ledger.counts(other.id()).sold)?;
+            seats += open.context.read(shard, |ledger, _| ledger.counts(other.id()).sold)?;
         }
         if seats > OTHER_SEATS_MAX {
             break;
@@ -173,11 +161,7 @@ pub(super) async fn events(
     Ok(chosen)
 }
 
-fn add_payments(
-    context: &Context,
-    shard: ShardId,
-    orders: &mut [PaidOrder],
-) -> Result<(), Problem> {
+fn add_payments(context: &Context, shard: ShardId, orders: &mut [PaidOrder]) -> Result<(), Problem> {
     context.read(shard, |ledger, _| {
         for known in orders {
             let Some(order) = ledger.order(known.id) else {

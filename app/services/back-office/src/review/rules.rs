@@ -7,9 +7,7 @@ use base::events::parse_event_id;
 use base::identity::Caller;
 use base::{Context, rejections};
 use catalogue::backend::SYSTEM;
-use catalogue::{
-    CatalogueCommand, EventRecord, House, ReviewRules, ReviewSign, ReviewWeight, text,
-};
+use catalogue::{CatalogueCommand, EventRecord, House, ReviewRules, ReviewSign, ReviewWeight, text};
 use people::HouseId;
 
 use super::weights::{SCORE_MAX, defaults, name};
@@ -24,11 +22,7 @@ pub(super) fn present_rules(context: &Context, record: &EventRecord) -> (u64, Re
 
 /// The rules with a change of some of them.
 #[doc(hidden)]
-pub fn changed(
-    known: &ReviewRules,
-    threshold: Option<u8>,
-    signs: &[ReviewSignPoints],
-) -> Result<ReviewRules, Problem> {
+pub fn changed(known: &ReviewRules, threshold: Option<u8>, signs: &[ReviewSignPoints]) -> Result<ReviewRules, Problem> {
     let threshold = threshold.unwrap_or(known.threshold);
     if !(1..=SCORE_MAX).contains(&threshold) {
         return Err(Problem::field("threshold", "1 to 100"));
@@ -60,11 +54,7 @@ pub fn changed(
 }
 
 /// How much each signal counts.
-pub async fn show(
-    context: &Context,
-    caller: Caller,
-    event_id: &str,
-) -> Result<ReviewRulesView, Problem> {
+pub async fn show(context: &Context, caller: Caller, event_id: &str) -> Result<ReviewRulesView, Problem> {
     let record = context.event_to_change(parse_event_id(event_id)?).await?;
     context.require(&caller, Task::People, &record)?;
     Ok(review_rules_view(context, &record))

@@ -41,9 +41,7 @@ pub fn assessed<'a>(
 ) -> Vec<(Vec<&'a PaidOrder>, Vec<Signal>)> {
     // They are sorted by buyer, and then by time.
     let orders: Vec<&PaidOrder> = all.of_event(event).collect();
-    let mut buyers: Vec<_> = orders
-        .chunk_by(|one, next| one.buyer == next.buyer)
-        .collect();
+    let mut buyers: Vec<_> = orders.chunk_by(|one, next| one.buyer == next.buyer).collect();
     buyers.sort_by_key(|own| own[0].opened_at);
     let account = |own: &[&PaidOrder]| {
         let Contact { name, email } = contact(own[0].buyer)?;
@@ -89,10 +87,7 @@ pub fn scored(
     });
     let mut scored: Vec<Scored> = scored.collect();
     scored.sort_by_key(|group| {
-        let first = group
-            .orders
-            .first()
-            .map(|order| (order.opened_at, order.id));
+        let first = group.orders.first().map(|order| (order.opened_at, order.id));
         (Reverse(group.score), Reverse(group.orders.len()), first)
     });
     scored.truncate(GROUPS_MAX);

@@ -268,12 +268,7 @@ impl Review<'_> {
         let counted = counted.flat_map(|it| it.iter().take(RECIPIENTS_PER_EVENT_MAX));
         let recipients = counted.collect::<BTreeSet<_>>().len();
         let strength = share(recipients.checked_sub(HOUSEHOLD)?, RECIPIENTS_FULL);
-        Some(Signal::new(
-            ReviewSign::PassedOn,
-            strength,
-            accounts.len(),
-            tickets,
-        ))
+        Some(Signal::new(ReviewSign::PassedOn, strength, accounts.len(), tickets))
     }
 
     /// Many accounts have transferred tickets to one recipient.
@@ -309,9 +304,8 @@ impl Review<'_> {
     }
 
     fn refused(&self) -> Option<Signal> {
-        let of_buyer = |orders: &Vec<&PaidOrder>| -> usize {
-            orders.iter().map(|order| usize::from(order.refused)).sum()
-        };
+        let of_buyer =
+            |orders: &Vec<&PaidOrder>| -> usize { orders.iter().map(|order| usize::from(order.refused)).sum() };
         let counts = self.buyers.values().map(of_buyer);
         let counts: Vec<usize> = counts.filter(|count| *count > 0).collect();
         let (accounts, most) = (counts.len(), *counts.iter().max()?);
@@ -320,16 +314,8 @@ impl Review<'_> {
         } else {
             0
         };
-        let (strength, total) = (
-            strength.max(self.strength(accounts)),
-            counts.iter().sum::<usize>(),
-        );
-        Some(Signal::new(
-            ReviewSign::RefusedPayments,
-            strength,
-            accounts,
-            total,
-        ))
+        let (strength, total) = (strength.max(self.strength(accounts)), counts.iter().sum::<usize>());
+        Some(Signal::new(ReviewSign::RefusedPayments, strength, accounts, total))
     }
 
     fn fast(&self) -> Option<Signal> {
@@ -342,18 +328,14 @@ impl Review<'_> {
             (took <= FAST_MS || is_early).then_some(took)
         };
         let buyers = self.buyers.values();
-        let times: Vec<u64> = buyers
-            .filter_map(|orders| orders.iter().find_map(fast_ms))
-            .collect();
+        let times: Vec<u64> = buyers.filter_map(|orders| orders.iter().find_map(fast_ms)).collect();
         let slowest = times.iter().max()?;
         self.of_each(ReviewSign::Fast, times.len(), slowest.div_ceil(1_000))
     }
 
     fn many_tickets(&self) -> Option<Signal> {
         let counts = self.buyers.values().map(|orders| seats(orders));
-        let counts: Vec<u32> = counts
-            .filter(|seats| self.event.is_at_limit(*seats))
-            .collect();
+        let counts: Vec<u32> = counts.filter(|seats| self.event.is_at_limit(*seats)).collect();
         let most = *counts.iter().max()?;
         self.of_each(ReviewSign::ManyTickets, counts.len(), most.into())
     }
@@ -384,9 +366,7 @@ impl Review<'_> {
             let orders = self.all.of_buyer(**buyer);
             let before = orders.iter().filter(|order| order.opened_at <= self.from);
             let events: BTreeSet<usize> = before.map(|order| order.event).collect();
-            let first = orders
-                .first()
-                .map(|order| self.from.since_ms(order.opened_at));
+            let first = orders.first().map(|order| self.from.since_ms(order.opened_at));
             events.len() >= REGULAR_EVENTS_MIN && first.is_some_and(|since| since >= REGULAR_MS)
         };
         let people = self.buyers.keys().filter(is_regular).count();

@@ -50,11 +50,7 @@ pub async fn run(
     Ok(result)
 }
 
-fn result(
-    context: &Context,
-    events: &[OpenEvent],
-    rules: &ReviewRules,
-) -> Result<ReviewTrial, Problem> {
+fn result(context: &Context, events: &[OpenEvent], rules: &ReviewRules) -> Result<ReviewTrial, Problem> {
     let orders = read(events)?;
     let past = past_events(&orders, context);
     let (mut all, mut listed) = (ReviewHits::default(), ReviewHits::default());

@@ -46,11 +46,7 @@ impl Undecided {
             let listed = scored(&read(&events)?, domains, contact, &rules);
             let counted = listed.iter().filter(|it| !is_company(it, &rules, limit));
             let orders = counted.flat_map(|it| &it.orders).map(|it| it.id).collect();
-            Ok::<_, Problem>(Self {
-                rules,
-                orders,
-                sold,
-            })
+            Ok::<_, Problem>(Self { rules, orders, sold })
         };
         let tenant = Tenant {
             house: Some(HouseId(record.organizer)),

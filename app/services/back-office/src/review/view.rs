@@ -26,9 +26,7 @@ type Decided = (Order, Option<OrderReview>);
 
 /// The orders of a group that are paid and were not released. Empty if the group needs no further review.
 pub fn open_orders(context: &Context, group: &Scored) -> Result<Vec<Decided>, Problem> {
-    let review = |order: &PaidOrder| {
-        read_people(&*context.backend, |people, _| people.order_review(order.id))
-    };
+    let review = |order: &PaidOrder| read_people(&*context.backend, |people, _| people.order_review(order.id));
     let mut reviewed: Vec<_> = group.orders.iter().map(|it| (it, review(it))).collect();
     reviewed.retain(|(_, review)| review.is_none_or(|review| review.delivery.is_some()));
     if reviewed.len() > ORDERS_PER_GROUP_MAX {
@@ -69,8 +67,7 @@ pub(crate) fn reviewed_group(
     let price: Money = orders.iter().map(|(order, _)| order.amount()).sum();
     let order = |(order, _): &Decided| {
         let contact = contact(context, order.buyer);
-        let (name, email) =
-            contact.map_or((None, None), |contact| (contact.name, Some(contact.email)));
+        let (name, email) = contact.map_or((None, None), |contact| (contact.name, Some(contact.email)));
         ReviewedOrder {
             order_id: text::id(order.id.0),
             number: order_name(order.id),

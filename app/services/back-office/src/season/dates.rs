@@ -28,11 +28,7 @@ pub(crate) struct Date {
 
 /// # Errors
 /// This node has no replica of a shard.
-pub(crate) fn read(
-    context: &Context,
-    rights: &Rights,
-    events: &[AnyEvent],
-) -> Result<Vec<Date>, Problem> {
+pub(crate) fn read(context: &Context, rights: &Rights, events: &[AnyEvent]) -> Result<Vec<Date>, Problem> {
     let (mut dates, mut live) = (Vec::with_capacity(events.len()), Vec::new());
     for event in events {
         match event {
@@ -81,10 +77,7 @@ struct LedgerSums {
     listed: u64,
 }
 
-fn ledger_sums(
-    context: &Context,
-    records: &[Arc<EventRecord>],
-) -> Result<Vec<LedgerSums>, Problem> {
+fn ledger_sums(context: &Context, records: &[Arc<EventRecord>]) -> Result<Vec<LedgerSums>, Problem> {
     let mut sums = vec![LedgerSums::default(); records.len()];
     for shard in context.router()?.shards() {
         context.read(shard, |ledger, _| {
@@ -121,14 +114,7 @@ fn of_archived(rights: &Rights, archived: &ArchivedEvent) -> Date {
             time_zone: known(&archived.time_zone),
             sale: sale.to_owned(),
             live: None,
-            totals: totals(
-                rights,
-                event,
-                archived.organizer,
-                tickets,
-                archived.currency,
-                income,
-            ),
+            totals: totals(rights, event, archived.organizer, tickets, archived.currency, income),
         },
     }
 }

@@ -35,8 +35,7 @@ impl SeasonFilter {
     /// # Errors
     /// A parameter is invalid; the problem names it.
     pub(crate) fn parse(query: SeasonQuery) -> Result<Self, Problem> {
-        let invalid =
-            |field: &str, detail: String| Problem::new(Code::QUERY_INVALID, detail).at(field);
+        let invalid = |field: &str, detail: String| Problem::new(Code::QUERY_INVALID, detail).at(field);
         let day = |field: &str, given: &Option<String>| {
             let parsed = given.as_deref().map(str::parse::<Date>).transpose();
             parsed.map_err(|_| invalid(field, "a day such as 2027-09-01".to_owned()))
@@ -46,8 +45,7 @@ impl SeasonFilter {
         if (query.state.as_deref()).is_some_and(|state| !STATES.contains(&state)) {
             return Err(invalid("state", format!("one of {}", STATES.join(", "))));
         }
-        let is_filtered =
-            query.search.is_some() || query.state.is_some() || first_day.or(last_day).is_some();
+        let is_filtered = query.search.is_some() || query.state.is_some() || first_day.or(last_day).is_some();
         let period = match query.period.as_deref() {
             None if !is_filtered => Period::NotArchived,
             None | Some("all") => Period::All,

@@ -93,11 +93,7 @@ impl Books {
     }
 
     /// `clerk` gives the name of a clerk.
-    pub fn view(
-        &self,
-        currency: String,
-        clerk: impl Fn(BuyerId) -> Option<String>,
-    ) -> CurrencyStatement {
+    pub fn view(&self, currency: String, clerk: impl Fn(BuyerId) -> Option<String>) -> CurrencyStatement {
         let account = |name: &str| self.balance(name, |account| account.name() == name);
         let till = |till: Till| AccountBalance {
             clerk_id: Some(text::id(till.clerk.0)),

@@ -36,11 +36,7 @@ const NET: usize = 9;
 
 /// # Errors
 /// A workbook has too few lines for the debts.
-pub fn write(
-    format: Kind,
-    view: &StatementView,
-    mut debts: Vec<Debt>,
-) -> Result<Vec<u8>, WorkbookError> {
+pub fn write(format: Kind, view: &StatementView, mut debts: Vec<Debt>) -> Result<Vec<u8>, WorkbookError> {
     let columns = COLUMNS.map(|(name, letters)| Column {
         name: name.to_owned(),
         letters,
@@ -65,25 +61,10 @@ pub fn write(
             writer.line(&account_line("till", till, currency))?;
         }
     }
-    debts.sort_by_key(|debt| {
-        (
-            debt.record.details.starts_at,
-            debt.record.plan.event,
-            debt.order,
-        )
-    });
+    debts.sort_by_key(|debt| (debt.record.details.starts_at, debt.record.plan.event, debt.order));
     for debt in &debts {
-        let (order, currency) = (
-            format!("#{}", order_name(debt.order)),
-            currency(&debt.record),
-        );
-        let texts = [
-            "debt",
-            Account::Owed.name(),
-            &debt.record.name,
-            &order,
-            &currency,
-        ];
+        let (order, currency) = (format!("#{}", order_name(debt.order)), currency(&debt.record));
+        let texts = ["debt", Account::Owed.name(), &debt.record.name, &order, &currency];
         writer.line(&line(texts, CLOSING, &[debt.balance]))?;
     }
     writer.finish()
@@ -91,13 +72,7 @@ pub fn write(
 
 fn account_line(section: &str, sums: &AccountBalance, currency: &str) -> Vec<Cell> {
     let clerk = sums.clerk.as_deref().or(sums.clerk_id.as_deref());
-    let texts = [
-        section,
-        &sums.account,
-        clerk.unwrap_or_default(),
-        "",
-        currency,
-    ];
+    let texts = [section, &sums.account, clerk.unwrap_or_default(), "", currency];
     let amounts = [sums.opening, sums.debit, sums.credit, sums.closing];
     line(texts, OPENING, &amounts)
 }

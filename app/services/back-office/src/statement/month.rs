@@ -22,36 +22,22 @@ impl Month {
     ///
     /// # Errors
     /// `QUERY_INVALID` if the name is not that of a month.
-    pub(super) fn parse(
-        name: Option<&str>,
-        events: &[AnyEvent],
-        now: Timestamp,
-    ) -> Result<Self, Problem> {
+    pub(super) fn parse(name: Option<&str>, events: &[AnyEvent], now: Timestamp) -> Result<Self, Problem> {
         let known = events.iter().filter(|event| !event.time_zone().is_empty());
-        let zones = known.map(|it| {
-            (
-                it.starts_at().unwrap_or(Timestamp(u64::MAX)),
-                it.time_zone(),
-            )
-        });
+        let zones = known.map(|it| (it.starts_at().unwrap_or(Timestamp(u64::MAX)), it.time_zone()));
         let zone = zones.min().map_or("UTC", |(_, zone)| zone);
         let first = match name {
             Some(name) => first_day(name),
             None => Some(LocalTime::new(now, zone).civil_date().first_of_month()),
         };
         let month = first.and_then(|first| Self::beginning(first, zone));
-        month
-            .ok_or_else(|| Problem::new(Code::QUERY_INVALID, "a month such as 2027-03").at("month"))
+        month.ok_or_else(|| Problem::new(Code::QUERY_INVALID, "a month such as 2027-03").at("month"))
     }
 
     pub fn beginning(first: Date, time_zone: &str) -> Option<Self> {
         let zone = TimeZone::get(time_zone).unwrap_or(TimeZone::UTC);
         let midnight = |day: Date| {
-            let ms = day
-                .to_zoned_datetime(zone.clone())
-                .ok()?
-                .timestamp()
-                .as_millisecond();
+            let ms = day.to_zoned_datetime(zone.clone()).ok()?.timestamp().as_millisecond();
             u64::try_from(ms).ok().map(Timestamp)
         };
         Some(Self {

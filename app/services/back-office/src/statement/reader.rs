@@ -96,12 +96,7 @@ impl Reader {
         Ok(None)
     }
 
-    fn add(
-        &mut self,
-        record: &Arc<EventRecord>,
-        places: &Places<'_>,
-        paid: &PaidOrder,
-    ) -> Result<(), Problem> {
+    fn add(&mut self, record: &Arc<EventRecord>, places: &Places<'_>, paid: &PaidOrder) -> Result<(), Problem> {
         let (period, order) = (&self.period, &paid.order);
         let postings = || paid.postings.iter().filter(|it| it.at < period.end);
         if postings().next().is_none() {
@@ -129,8 +124,6 @@ impl Reader {
 
 fn has_document(order: &Order, period: &Range<Timestamp>) -> bool {
     let invoice = order.invoice().unwrap_or_default();
-    let mut issued = invoice
-        .invoice_numbers()
-        .chain(invoice.correction_numbers());
+    let mut issued = invoice.invoice_numbers().chain(invoice.correction_numbers());
     issued.any(|issued| period.contains(&issued.at()))
 }

@@ -14,12 +14,7 @@ use sale::vouchers::text::code_of;
 use super::manage::{find, unknown};
 
 /// The single codes of a voucher.
-pub async fn list(
-    context: &Context,
-    caller: Caller,
-    event: &str,
-    number: &str,
-) -> Result<CodeList, Problem> {
+pub async fn list(context: &Context, caller: Caller, event: &str, number: &str) -> Result<CodeList, Problem> {
     let record = context.event(parse_event_id(event)?)?;
     context.require(&caller, Task::Sale, &record)?;
     let number: u16 = number.parse().map_err(|_| unknown())?;

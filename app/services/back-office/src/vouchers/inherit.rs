@@ -14,17 +14,13 @@ pub(crate) fn is_inherited(voucher: &Voucher, now: Timestamp) -> bool {
 pub(crate) fn copy_to(voucher: &Voucher, from: &EventRecord, to: &EventRecord) -> Option<Voucher> {
     let (before, rules) = (&from.plan.rules, &to.plan.rules);
     let is_everywhere = voucher.sections.is_empty() && voucher.seats.is_empty();
-    let is_same_hall =
-        from.details.chart == to.details.chart && from.section_names == to.section_names;
+    let is_same_hall = from.details.chart == to.details.chart && from.section_names == to.section_names;
     let are_blocked = |kept: &KeptSeats| match to.plan.section(kept.section).map(|it| &it.layout) {
-        Some(Layout::Seated(grid)) => kept
-            .seats
-            .iter()
-            .all(|it| grid.blocked.binary_search(it).is_ok()),
+        Some(Layout::Seated(grid)) => kept.seats.iter().all(|it| grid.blocked.binary_search(it).is_ok()),
         _ => false,
     };
-    let fits = before.currency == rules.currency
-        && (is_everywhere || (is_same_hall && voucher.seats.iter().all(are_blocked)));
+    let fits =
+        before.currency == rules.currency && (is_everywhere || (is_same_hall && voucher.seats.iter().all(are_blocked)));
     let presale = |at: Timestamp| {
         let lead_ms = before.opens_at.0.saturating_sub(at.0);
         // The log stores an absent time as 0.

@@ -12,9 +12,7 @@ use base::input::at_most;
 use base::text_fields::is_line;
 use catalogue::{EventRecord, seat_ids, text};
 use ledger::events::Layout;
-use ledger::limits::{
-    SECTIONS_PER_EVENT_MAX, SINGLE_CODES_MAX, VOUCHER_SEATS_MAX, VOUCHERS_PER_EVENT_MAX,
-};
+use ledger::limits::{SECTIONS_PER_EVENT_MAX, SINGLE_CODES_MAX, VOUCHER_SEATS_MAX, VOUCHERS_PER_EVENT_MAX};
 use ledger::quotas::Counter;
 use ledger::vouchers::{Discount, KeptSeats, Voucher, VoucherCodes};
 use ledger::{SectionNo, Timestamp};
@@ -31,11 +29,7 @@ const CODE_LETTERS_MIN: usize = 4;
 const CODE_CHARS_MAX: usize = 32;
 
 /// The vouchers of an event, with the number of tickets that were bought with each.
-pub async fn list(
-    context: &Context,
-    caller: Caller,
-    event_id: &str,
-) -> Result<VoucherList, Problem> {
+pub async fn list(context: &Context, caller: Caller, event_id: &str) -> Result<VoucherList, Problem> {
     let record = context.event(parse_event_id(event_id)?)?;
     context.require(&caller, Task::Sale, &record)?;
     let vouchers = record.plan.rules.vouchers.iter();
@@ -44,11 +38,7 @@ pub async fn list(
     Ok(VoucherList { vouchers })
 }
 
-fn view(
-    context: &Context,
-    record: &EventRecord,
-    voucher: &Voucher,
-) -> Result<VoucherView, Problem> {
+fn view(context: &Context, record: &EventRecord, voucher: &Voucher) -> Result<VoucherView, Problem> {
     let (event, number) = (record.plan.event, voucher.number);
     let used = context.read(record.plan.first_shard(), |ledger, _| {
         ledger.count(event, Counter::Voucher(number))
@@ -183,32 +173,23 @@ fn check_name(name: &str) -> Result<String, Problem> {
 }
 
 fn read_time(field: &str, time: Option<&String>) -> Result<Option<Timestamp>, Problem> {
-    let read = |time: &String| {
-        text::parse_time(time).ok_or_else(|| Problem::field(field, "an RFC 3339 time since 1970"))
-    };
+    let read =
+        |time: &String| text::parse_time(time).ok_or_else(|| Problem::field(field, "an RFC 3339 time since 1970"));
     time.map(read).transpose()
 }
 
-pub(crate) fn apply_change(
-    voucher_change: &VoucherChange,
-    voucher: &mut Voucher,
-) -> Result<(), Problem> {
+pub(crate) fn apply_change(voucher_change: &VoucherChange, voucher: &mut Voucher) -> Result<(), Problem> {
     if let Some(name) = &voucher_change.name {
         voucher.name = check_name(name)?;
     }
     if voucher_change.tickets == Some(0) {
-        return Err(Problem::field(
-            "tickets",
-            "at least 1; `ends_at` ends a voucher",
-        ));
+        return Err(Problem::field("tickets", "at least 1; `ends_at` ends a voucher"));
     }
     if voucher_change.tickets_each == Some(0) {
         return Err(Problem::field("tickets_each", "at least 1"));
     }
     voucher.tickets_max = voucher_change.tickets.unwrap_or(voucher.tickets_max);
-    voucher.tickets_each_max = voucher_change
-        .tickets_each
-        .unwrap_or(voucher.tickets_each_max);
+    voucher.tickets_each_max = voucher_change.tickets_each.unwrap_or(voucher.tickets_each_max);
     if let Some(end) = read_time("ends_at", voucher_change.ends_at.as_ref())? {
         voucher.ends_at = Some(end);
     }
@@ -223,11 +204,7 @@ fn new_voucher(
     now: Timestamp,
 ) -> Result<Voucher, Problem> {
     let record = places.record();
-    at_most(
-        "categories",
-        request.categories.len(),
-        SECTIONS_PER_EVENT_MAX,
-    )?;
+    at_most("categories", request.categories.len(), SECTIONS_PER_EVENT_MAX)?;
     at_most("seats", request.seats.len(), VOUCHER_SEATS_MAX)?;
     let name = check_name(&request.name)?;
     let codes = requested_codes(request, key)?;
@@ -290,9 +267,7 @@ fn requested_codes(request: &VoucherRequest, key: [u8; 16]) -> Result<VoucherCod
                 Err(Problem::field("code", detail))
             }
         }
-        (None, Some(count)) if (1..=SINGLE_CODES_MAX).contains(&count) => {
-            Ok(VoucherCodes::Single { key, count })
-        }
+        (None, Some(count)) if (1..=SINGLE_CODES_MAX).contains(&count) => Ok(VoucherCodes::Single { key, count }),
         (None, Some(_)) => {
             let detail = format!("1 to {SINGLE_CODES_MAX}");
             Err(Problem::field("single_codes", detail))
@@ -301,10 +276,7 @@ fn requested_codes(request: &VoucherRequest, key: [u8; 16]) -> Result<VoucherCod
     }
 }
 
-fn requested_sections(
-    request: &VoucherRequest,
-    places: &Places<'_>,
-) -> Result<Vec<SectionNo>, Problem> {
+fn requested_sections(request: &VoucherRequest, places: &Places<'_>) -> Result<Vec<SectionNo>, Problem> {
     let sections = places.sections_called(&request.categories);
     sections.map_err(|at| {
         let detail = "no such category, or named twice";
@@ -324,9 +296,7 @@ fn kept_seats(record: &EventRecord, ids: &[String]) -> Result<Vec<KeptSeats>, Pr
             return Err(unknown());
         };
         let seat = seat_ids::seat_no(grid.rows, grid.seats_per_row, row, seat);
-        let seat = seat
-            .filter(|seat| grid.has_seat(*seat))
-            .ok_or_else(unknown)?;
+        let seat = seat.filter(|seat| grid.has_seat(*seat)).ok_or_else(unknown)?;
         if grid.blocked.binary_search(&seat).is_err() {
             let detail = "everybody can buy this seat; hold it back first";
             return Err(Problem::field(field(), detail));

@@ -110,12 +110,7 @@ impl Context {
     pub fn any_event_or_phase(&self, event: EventId) -> Option<AnyEvent> {
         let context = self.live();
         let live = || context.backend.event(event).map(AnyEvent::Live);
-        let archived = || {
-            context
-                .backend
-                .archived_event(event)
-                .map(AnyEvent::Archived)
-        };
+        let archived = || context.backend.archived_event(event).map(AnyEvent::Archived);
         // It can be restored between the first two reads.
         live().or_else(archived).or_else(live)
     }
@@ -130,19 +125,16 @@ impl Context {
         }
         let deadline = self.config.limits.deadline;
         self.backend.catch_up(SYSTEM, deadline).await?;
-        self.any_event(event)
-            .ok_or_else(crate::rejections::unknown_event)
+        self.any_event(event).ok_or_else(crate::rejections::unknown_event)
     }
 
     /// The events that `is_wanted` accepts by their id and house, each once: the live ones by id, then the archived ones by id.
     pub fn any_events(&self, is_wanted: impl Fn(EventId, u128) -> bool) -> Vec<AnyEvent> {
         read_catalogue(&*self.backend, |catalogue| {
             let live = catalogue.events();
-            let live =
-                live.filter(|it| !it.plan.is_phase() && is_wanted(it.plan.event, it.organizer));
+            let live = live.filter(|it| !it.plan.is_phase() && is_wanted(it.plan.event, it.organizer));
             let archived = catalogue.archive().events();
-            let archived =
-                archived.filter(|it| !it.is_phase() && is_wanted(it.event, it.organizer));
+            let archived = archived.filter(|it| !it.is_phase() && is_wanted(it.event, it.organizer));
             let archived = archived.cloned().map(AnyEvent::Archived);
             live.cloned().map(AnyEvent::Live).chain(archived).collect()
         })
@@ -164,11 +156,7 @@ impl Context {
         }
     }
 
-    pub async fn holdings(
-        &self,
-        archived: &ArchivedEvent,
-        person: BuyerId,
-    ) -> Result<Holdings, Problem> {
+    pub async fn holdings(&self, archived: &ArchivedEvent, person: BuyerId) -> Result<Holdings, Problem> {
         let holdings = read_holdings(self.backend.blobs(), archived, person);
         let holdings = Box::pin(holdings).await;
         holdings.map_err(|error| in_file(archived, &unreadable(error)))

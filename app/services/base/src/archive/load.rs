@@ -20,10 +20,7 @@ impl Context {
     ///
     /// # Errors
     /// `OVERLOADED` if too many requests of this caller or house wait for files; `NOT_READY` if no reachable node has this one.
-    pub async fn open_archive(
-        &self,
-        archived: &ArchivedEvent,
-    ) -> Result<Arc<OpenArchive>, Problem> {
+    pub async fn open_archive(&self, archived: &ArchivedEvent) -> Result<Arc<OpenArchive>, Problem> {
         let (archives, id) = (&self.archives, archived.contents.file);
         let version = self.backend.version();
         if let Some(open) = archives.get(id, version) {
@@ -77,10 +74,7 @@ impl Context {
     }
 
     /// The whole record of an archived event, without loading its orders or its hall plan.
-    pub async fn archived_record(
-        &self,
-        archived: &ArchivedEvent,
-    ) -> Result<Arc<EventRecord>, Problem> {
+    pub async fn archived_record(&self, archived: &ArchivedEvent) -> Result<Arc<EventRecord>, Problem> {
         let id = archived.contents.file;
         if let Some(open) = self.archives.get(id, self.backend.version()) {
             return Ok(open.record.clone());

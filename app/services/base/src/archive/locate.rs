@@ -58,10 +58,7 @@ impl SaleContext {
 
 impl Context {
     /// A context that shows only this archived event. A change through it restores the event first.
-    pub fn in_archive<'a>(
-        &'a self,
-        archived: &'a Arc<ArchivedEvent>,
-    ) -> BoxFuture<'a, Result<Self, Problem>> {
+    pub fn in_archive<'a>(&'a self, archived: &'a Arc<ArchivedEvent>) -> BoxFuture<'a, Result<Self, Problem>> {
         Box::pin(async move {
             let live = self.live();
             let open = live.open_archive(archived).await?;
@@ -74,9 +71,7 @@ impl Context {
         Box::pin(async move {
             let live = self.live();
             let (is_restored, shard) = read_catalogue(&*live.backend, |catalogue| {
-                let first = catalogue
-                    .event(event)
-                    .and_then(|it| it.plan.sections.first());
+                let first = catalogue.event(event).and_then(|it| it.plan.sections.first());
                 let is_restored = catalogue.archive().restored_at(event).is_some();
                 (is_restored, first.map(|section| section.shard))
             });
@@ -134,11 +129,7 @@ impl Context {
         if !self.has_shard(shard).await? {
             return Ok(None);
         }
-        let look = || {
-            self.read(shard, |ledger, _| {
-                (subject.event_in(ledger), ledger.drops())
-            })
-        };
+        let look = || self.read(shard, |ledger, _| (subject.event_in(ledger), ledger.drops()));
         let (mut known, drops) = look()?;
         if known.is_none() && drops == 0 && !self.has_archive() {
             return Ok(None);
@@ -172,20 +163,14 @@ impl Context {
     }
 
     /// The context of the archived event that has the subject, and whether the index was complete.
-    async fn look_up(
-        &self,
-        subject: Subject,
-        wait: Duration,
-    ) -> Result<(Option<Self>, bool), Problem> {
+    async fn look_up(&self, subject: Subject, wait: Duration) -> Result<(Option<Self>, bool), Problem> {
         let found = self.backend.find_archived(vec![subject.key()], wait).await;
         for (_, event) in found.hits {
             let Some(archived) = self.backend.archived_event(event) else {
                 continue;
             };
             let context = self.in_archive(&archived).await?;
-            if context.read(subject.shard(), |slice, _| {
-                subject.event_in(slice).is_some()
-            })? {
+            if context.read(subject.shard(), |slice, _| subject.event_in(slice).is_some())? {
                 return Ok((Some(context), found.is_complete));
             }
         }

@@ -31,11 +31,7 @@ impl MoveWatch {
         let mut shards = Vec::new();
         for shard in context.router()?.shards() {
             let (drops, marks) = context.read(shard, |it, _| (it.drops(), marks(it, &events)))?;
-            if marks
-                .iter()
-                .flatten()
-                .any(|it| it.state == MarkState::Dropped)
-            {
+            if marks.iter().flatten().any(|it| it.state == MarkState::Dropped) {
                 return Ok(None);
             }
             shards.push((shard, drops, marks));
@@ -56,10 +52,7 @@ impl MoveWatch {
 }
 
 fn marks(ledger: &Ledger, events: &[EventId]) -> Vec<Option<ArchiveMark>> {
-    events
-        .iter()
-        .map(|event| ledger.archive_mark(*event))
-        .collect()
+    events.iter().map(|event| ledger.archive_mark(*event)).collect()
 }
 
 /// An event with the context that has its orders.
@@ -111,18 +104,10 @@ impl Context {
                     let watch = MoveWatch::begin(&live, vec![event])?;
                     (live, watch)
                 }
-                Some(AnyEvent::Archived(it)) => {
-                    (self.in_archive(&it).await?, Some(MoveWatch::default()))
-                }
+                Some(AnyEvent::Archived(it)) => (self.in_archive(&it).await?, Some(MoveWatch::default())),
             };
             let open = context.backend.event(event).zip(watch);
-            Ok(open.map(|(record, watch)| {
-                Some(OpenEvent {
-                    context,
-                    record,
-                    watch,
-                })
-            }))
+            Ok(open.map(|(record, watch)| Some(OpenEvent { context, record, watch })))
         }))
     }
 

@@ -20,9 +20,7 @@ impl ArchivePolicy {
     /// Whether an event is archived now without a request. Events without a date never are. A phase follows the last night of its tour.
     pub fn is_due(&self, catalogue: &Catalogue, record: &EventRecord, now: Timestamp) -> bool {
         if record.plan.is_phase() {
-            return catalogue
-                .tour(record.plan.tour_id())
-                .all(|it| it.plan.is_phase());
+            return catalogue.tour(record.plan.tour_id()).all(|it| it.plan.is_phase());
         }
         let archive = catalogue.archive();
         let default = archive.is_default().then_some(DEFAULT_AFTER_DAYS);
@@ -66,8 +64,7 @@ pub fn check_settled(context: &Context, event: EventId) -> Result<(), Problem> {
         return Err(in_use(ArchiveObstacle::Email, detail));
     }
     for shard in context.shards_of(event)? {
-        let obstacle =
-            context.read(shard, |ledger, _| ledger.seal_obstacle(event, ignores_mail))?;
+        let obstacle = context.read(shard, |ledger, _| ledger.seal_obstacle(event, ignores_mail))?;
         if let Some(obstacle) = obstacle {
             return Err(in_use(view(obstacle), &obstacle.to_string()));
         }

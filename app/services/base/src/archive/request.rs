@@ -19,11 +19,7 @@ const POLL: Duration = Duration::from_millis(10);
 ///
 /// # Errors
 /// `EVENT_IN_USE` with the reason why it cannot be archived yet. `NOT_READY` if the attempt has failed.
-pub async fn request_archive(
-    context: &Context,
-    event: EventId,
-    entry: AuditEntry,
-) -> Result<ArchiveStatus, Problem> {
+pub async fn request_archive(context: &Context, event: EventId, entry: AuditEntry) -> Result<ArchiveStatus, Problem> {
     let context = &context.live();
     let (backend, deadline) = (&*context.backend, context.config.limits.deadline);
     catch_up_all(backend, deadline).await?;
@@ -51,11 +47,7 @@ pub async fn request_archive(
 ///
 /// # Errors
 /// `EVENTS_MAX` if there is no room for it. `NOT_READY` while it is being archived.
-pub async fn request_restore(
-    context: &Context,
-    event: EventId,
-    entry: AuditEntry,
-) -> Result<ArchiveStatus, Problem> {
+pub async fn request_restore(context: &Context, event: EventId, entry: AuditEntry) -> Result<ArchiveStatus, Problem> {
     let context = &context.live();
     let (backend, deadline) = (&*context.backend, context.config.limits.deadline);
     let settled = wait_while(backend, event, ArchiveStatus::Archiving, deadline).await?;
@@ -118,8 +110,7 @@ pub(super) async fn bring_back(
     if begun.await?.outcome == Err(CatalogueRejection::EventsMax) {
         return Err(BackendError::NoRoomToRestore);
     }
-    if wait_while(backend, event, ArchiveStatus::Restoring, deadline).await? != ArchiveStatus::Live
-    {
+    if wait_while(backend, event, ArchiveStatus::Restoring, deadline).await? != ArchiveStatus::Live {
         return Ok(false);
     }
     catch_up_all(backend, deadline).await?;

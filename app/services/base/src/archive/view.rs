@@ -9,15 +9,14 @@ use std::time::Duration;
 
 use catalogue::archive::{ArchiveKey, ArchivedEvent, Found};
 use catalogue::backend::{
-    Backend, BackendError, Committed, Freshness, Missing, NoReplica, SYSTEM, SaleBackend, Shards,
-    catch_up_all, read,
+    Backend, BackendError, Committed, Freshness, Missing, NoReplica, SYSTEM, SaleBackend, Shards, catch_up_all, read,
 };
 use catalogue::blobs::BlobStore;
 use catalogue::feed::{FeedError, FeedLine};
 use catalogue::subscriptions::{Subscription, SubscriptionId, Subscriptions};
 use catalogue::{
-    AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, Drafts,
-    EventRecord, House, KeyId, KeyRecord, Restore,
+    AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, Drafts, EventRecord, House, KeyId,
+    KeyRecord, Restore,
 };
 use cluster::route::Router;
 use futures::future::BoxFuture;
@@ -38,11 +37,7 @@ pub(super) struct ArchiveView {
 }
 
 impl ArchiveView {
-    pub(super) fn new(
-        live: Arc<dyn Backend>,
-        archived: Arc<ArchivedEvent>,
-        open: Arc<OpenArchive>,
-    ) -> Self {
+    pub(super) fn new(live: Arc<dyn Backend>, archived: Arc<ArchivedEvent>, open: Arc<OpenArchive>) -> Self {
         Self {
             live,
             archived,
@@ -90,11 +85,7 @@ impl ArchiveView {
         Ok(())
     }
 
-    async fn restore_for(
-        &self,
-        command: &CatalogueCommand,
-        deadline: Duration,
-    ) -> Result<(), BackendError> {
+    async fn restore_for(&self, command: &CatalogueCommand, deadline: Duration) -> Result<(), BackendError> {
         let event = match command {
             CatalogueCommand::CreateKey { record, .. } => record.event,
             _ => command.changed_event(),
@@ -145,12 +136,7 @@ impl Shards for ArchiveView {
         self.live.now()
     }
 
-    fn propose(
-        &self,
-        shard: ShardId,
-        command: Command,
-        deadline: Duration,
-    ) -> Proposal<'_, Outcome> {
+    fn propose(&self, shard: ShardId, command: Command, deadline: Duration) -> Proposal<'_, Outcome> {
         Box::pin(async move {
             self.refresh(deadline).await?;
             if !self.is_restored()
@@ -164,27 +150,17 @@ impl Shards for ArchiveView {
         })
     }
 
-    fn read(
-        &self,
-        shard: ShardId,
-        look: &mut dyn FnMut(&Ledger, Freshness),
-    ) -> Result<(), NoReplica> {
+    fn read(&self, shard: ShardId, look: &mut dyn FnMut(&Ledger, Freshness)) -> Result<(), NoReplica> {
         if self.is_restored() {
             return self.live.read(shard, look);
         }
         let index = self.index(shard);
         let freshness = Freshness { index, age_ms: 0 };
-        let is_known = || {
-            self.router()
-                .is_some_and(|it| it.shards().any(|it| it == shard))
-        };
+        let is_known = || self.router().is_some_and(|it| it.shards().any(|it| it == shard));
         match self.open.file.slice(shard) {
             Some(slice) => look(slice, freshness),
             // It was added after the event was archived.
-            None if is_known() => look(
-                &Ledger::new(shard).slice_at_version(self.open.version),
-                freshness,
-            ),
+            None if is_known() => look(&Ledger::new(shard).slice_at_version(self.open.version), freshness),
             None => return Err(NoReplica { shard }),
         }
         Ok(())
@@ -213,11 +189,7 @@ impl SaleBackend for ArchiveView {
         }
     }
 
-    fn catch_up(
-        &self,
-        shard: ShardId,
-        deadline: Duration,
-    ) -> BoxFuture<'_, Result<(), BackendError>> {
+    fn catch_up(&self, shard: ShardId, deadline: Duration) -> BoxFuture<'_, Result<(), BackendError>> {
         Box::pin(async move {
             if self.is_restored() {
                 self.live.catch_up(shard, deadline).await
@@ -265,11 +237,7 @@ impl Backend for ArchiveView {
         })
     }
 
-    fn propose_own_change(
-        &self,
-        command: CatalogueCommand,
-        deadline: Duration,
-    ) -> Proposal<'_, CatalogueOutcome> {
+    fn propose_own_change(&self, command: CatalogueCommand, deadline: Duration) -> Proposal<'_, CatalogueOutcome> {
         Box::pin(async move {
             self.restore_for(&command, deadline).await?;
             self.live.propose_own_change(command, deadline).await

@@ -52,9 +52,9 @@ impl Context {
     /// Records a change that is made outside the catalogue. The catalogue records its own changes.
     pub async fn add_audit_entry(&self, entry: AuditEntry) -> Result<(), Problem> {
         let deadline = self.config.limits.deadline;
-        let added =
-            self.backend
-                .propose_catalogue(entry, CatalogueCommand::AddAuditEntry, deadline);
+        let added = self
+            .backend
+            .propose_catalogue(entry, CatalogueCommand::AddAuditEntry, deadline);
         let outcome = added.await?.outcome;
         outcome.map(drop).map_err(rejections::catalogue)
     }
@@ -70,8 +70,7 @@ pub async fn last_audit_record(
     action: &'static str,
 ) -> Result<Option<AuditRecord>, Problem> {
     let about = text::id(id);
-    let is_wanted =
-        |it: &&AuditRecord| it.entry.action == action && it.entry.about.contains(&about);
+    let is_wanted = |it: &&AuditRecord| it.entry.action == action && it.entry.about.contains(&about);
     let (kept, is_complete) = read_catalogue(&*context.backend, |catalogue| {
         let log = catalogue.audit_log();
         let is_complete = log.records().next().is_none_or(|it| it.number == 1);
@@ -80,20 +79,13 @@ pub async fn last_audit_record(
     if kept.is_some() || is_complete {
         return Ok(kept);
     }
-    let indexed = query(context, move |history| {
-        history.audit_records(id, Some(action))
-    })
-    .await?;
+    let indexed = query(context, move |history| history.audit_records(id, Some(action))).await?;
     Ok(indexed.into_iter().max_by_key(|record| record.number))
 }
 
 /// The audit records whose details contain an id, oldest first. With `action`, only those of that kind. While the read
 /// model does not answer, only the newest are found. It is for the box office, which must not depend on the read model.
-pub async fn audit_records(
-    context: &Context,
-    id: u128,
-    action: Option<&'static str>,
-) -> Vec<AuditRecord> {
+pub async fn audit_records(context: &Context, id: u128, action: Option<&'static str>) -> Vec<AuditRecord> {
     let mut records = context.backend.audit_records(&text::id(id));
     records.retain(|record| action.is_none_or(|action| record.entry.action == action));
     let indexed = query(context, move |history| history.audit_records(id, action)).await;

@@ -23,10 +23,7 @@ pub async fn dev_token(context: &Context, request: TokenRequest) -> Result<Token
     let mut issuers = context.config.issuers.iter();
     let own = issuers.find(|issuer| issuer.name == OWN_ISSUER);
     let Some(IssuerKey::Hs256(secret)) = own.map(|issuer| &issuer.key) else {
-        return Err(Problem::new(
-            Code::NOT_FOUND,
-            "there is no development issuer",
-        ));
+        return Err(Problem::new(Code::NOT_FOUND, "there is no development issuer"));
     };
     let now_s = context.backend.now().0 / 1_000;
     let exp = now_s + TOKEN_LIFETIME_S;

@@ -102,13 +102,9 @@ impl Task {
                 )
             }
             HouseRole::BoxOffice => {
-                matches!(self, Self::Orders | Self::People | Self::Revenue)
-                    || self.is_of(HouseRole::Cashier)
+                matches!(self, Self::Orders | Self::People | Self::Revenue) || self.is_of(HouseRole::Cashier)
             }
-            HouseRole::Cashier => matches!(
-                self,
-                Self::Figures | Self::Tickets | Self::Counter | Self::Customers
-            ),
+            HouseRole::Cashier => matches!(self, Self::Figures | Self::Tickets | Self::Counter | Self::Customers),
             HouseRole::Gate => matches!(self, Self::Figures | Self::Tickets | Self::Doors),
             HouseRole::Numbers => matches!(self, Self::Figures | Self::Revenue),
         }
@@ -165,10 +161,7 @@ impl Rights {
     /// Whether the caller does this for any house at all.
     pub fn may_somewhere(&self, task: Task) -> bool {
         match self.caller.role {
-            Role::Organizer => self
-                .houses
-                .iter()
-                .any(|(house, _)| self.may_in(task, *house)),
+            Role::Organizer => self.houses.iter().any(|(house, _)| self.may_in(task, *house)),
             _ => self.may_in(task, HouseId(self.caller.person.0)),
         }
     }
@@ -179,9 +172,7 @@ impl Rights {
 
     /// Whether the caller may do this for an event of a house, and has not chosen another house.
     pub fn event_filter(&self, task: Task, chosen: ChosenHouse) -> impl Fn(EventId, u128) -> bool {
-        move |event, house| {
-            chosen.0.is_none_or(|only| only.0 == house) && self.may_at(task, event, HouseId(house))
-        }
+        move |event, house| chosen.0.is_none_or(|only| only.0 == house) && self.may_at(task, event, HouseId(house))
     }
 
     /// As [`Self::may`], for an event whose record is not at hand.
@@ -227,10 +218,7 @@ impl Rights {
                 "your role or your events in this house do not include this",
             )
         } else {
-            Problem::new(
-                Code::ROLE_MISSING,
-                "your role in this house does not include this",
-            )
+            Problem::new(Code::ROLE_MISSING, "your role in this house does not include this")
         }
     }
 
@@ -324,9 +312,7 @@ fn covers_shop(catalogue: &Catalogue, is_admin: impl Fn(HouseId) -> bool) -> boo
 fn houses_in_use(catalogue: &Catalogue) -> impl Iterator<Item = HouseId> {
     let live = catalogue.events().map(|it| it.organizer);
     let archived = catalogue.archive().events().map(|it| it.organizer);
-    catalogue
-        .house_ids()
-        .chain(live.chain(archived).map(HouseId))
+    catalogue.house_ids().chain(live.chain(archived).map(HouseId))
 }
 
 /// Whether a person runs the doors of an event now. The scanners that they have set up depend on it.
@@ -334,13 +320,9 @@ pub fn runs_doors(people: &People, house: HouseId, event: EventId, person: Buyer
     let limit = people.member_events(house, person);
     let role = people.houses_of(person).find(|(known, _)| *known == house);
     match role {
-        Some((_, role)) => {
-            Task::Doors.is_of(role) && limit.is_none_or(|only| only.contains(&event))
-        }
+        Some((_, role)) => Task::Doors.is_of(role) && limit.is_none_or(|only| only.contains(&event)),
         None => {
-            is_organizer(people, person)
-                && people.own_house(person) == house
-                && !people.is_locked_out(house, person)
+            is_organizer(people, person) && people.own_house(person) == house && !people.is_locked_out(house, person)
         }
     }
 }

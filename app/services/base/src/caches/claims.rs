@@ -72,23 +72,12 @@ impl Claims {
         Some(claims)
     }
 
-    pub(crate) fn cached(
-        &self,
-        event: EventId,
-        claimant: Claimant,
-        restores: u16,
-    ) -> Option<ShardId> {
+    pub(crate) fn cached(&self, event: EventId, claimant: Claimant, restores: u16) -> Option<ShardId> {
         let known = self.cache.get(&(event, claimant))?;
         (known.1 == restores).then_some(known.0)
     }
 
-    pub(crate) fn remember(
-        &self,
-        event: EventId,
-        claimant: Claimant,
-        home: ShardId,
-        restores: u16,
-    ) {
+    pub(crate) fn remember(&self, event: EventId, claimant: Claimant, home: ShardId, restores: u16) {
         self.cache.insert((event, claimant), (home, restores));
     }
 }

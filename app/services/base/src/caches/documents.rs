@@ -43,10 +43,7 @@ impl DocumentCache {
     pub fn get(&self, id: DocumentId) -> Option<DocumentPin> {
         let mut cached = self.lock();
         let pin = DocumentPin(cached.all.get(&id)?.upgrade()?);
-        let position = cached
-            .recent
-            .iter()
-            .rposition(|known| Arc::ptr_eq(&known.0, &pin.0));
+        let position = cached.recent.iter().rposition(|known| Arc::ptr_eq(&known.0, &pin.0));
         let used = position.and_then(|at| cached.recent.remove(at));
         cached.recent.extend(used);
         Some(pin)

@@ -206,12 +206,7 @@ impl RequestRates {
     ///
     /// # Errors
     /// `RATE_LIMITED` with `Retry-After`; the request does not count.
-    pub fn take(
-        &self,
-        sender: Sender,
-        class: LoadClass,
-        now_us: u64,
-    ) -> Result<Option<Budget>, Problem> {
+    pub fn take(&self, sender: Sender, class: LoadClass, now_us: u64) -> Result<Option<Budget>, Problem> {
         let Some(group) = Group::of(class) else {
             return Ok(None);
         };
@@ -229,8 +224,7 @@ impl RequestRates {
     pub fn take_unverified_join(&self, network: Sender, now_us: u64) -> Result<(), Problem> {
         let budget = self.take_from(network, Group::UnverifiedJoin, now_us);
         budget.map(drop).map_err(|wait_s| {
-            let detail =
-                "too many unverified addresses have joined from this network; sign in and join";
+            let detail = "too many unverified addresses have joined from this network; sign in and join";
             Problem::new(Code::CLIENT_LIMIT_EXCEEDED, detail).retry_after_s(wait_s)
         })
     }
@@ -266,9 +260,7 @@ impl RequestRates {
             Sender::Person(id) | Sender::Program(id) | Sender::Staff(id) => id as usize % PARTS,
             Sender::Network(block) | Sender::Connection(block) => block.number() as usize % PARTS,
         };
-        self.full_at[part]
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
+        self.full_at[part].lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// The number of buckets in memory, for tests.

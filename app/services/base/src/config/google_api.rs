@@ -26,10 +26,7 @@ pub enum GoogleRequest<'a> {
 /// Port to Google's servers.
 pub trait GoogleTransport: Send + Sync + 'static {
     /// Returns the status and the body, or why there is no answer.
-    fn post<'a>(
-        &'a self,
-        request: GoogleRequest<'a>,
-    ) -> BoxFuture<'a, Result<(u16, Vec<u8>), String>>;
+    fn post<'a>(&'a self, request: GoogleRequest<'a>) -> BoxFuture<'a, Result<(u16, Vec<u8>), String>>;
 }
 
 pub struct GoogleApi {
@@ -53,29 +50,17 @@ impl GoogleApi {
     }
 
     /// Stores the class and the object of a link. It can be repeated.
-    pub async fn store(
-        &self,
-        account: &ServiceAccount,
-        link: &ShortLink,
-        now_s: u64,
-    ) -> Result<(), String> {
+    pub async fn store(&self, account: &ServiceAccount, link: &ShortLink, now_s: u64) -> Result<(), String> {
         let insert = async {
             let token = self.access_token(account, now_s).await?;
-            self.insert("eventTicketClass", &token, link.class.to_string())
-                .await?;
-            self.insert("eventTicketObject", &token, link.object.to_string())
-                .await
+            self.insert("eventTicketClass", &token, link.class.to_string()).await?;
+            self.insert("eventTicketObject", &token, link.object.to_string()).await
         };
         let stored = tokio::time::timeout(GOOGLE_DEADLINE, insert).await;
         stored.map_err(|_| "no answer before the deadline".to_owned())?
     }
 
-    async fn insert(
-        &self,
-        collection: &'static str,
-        access_token: &str,
-        json: String,
-    ) -> Result<(), String> {
+    async fn insert(&self, collection: &'static str, access_token: &str, json: String) -> Result<(), String> {
         let request = GoogleRequest::Insert {
             collection,
             access_token,
@@ -99,8 +84,8 @@ impl GoogleApi {
         }
         let form = account.token_request(now_s);
         let (status, body) = self.transport.post(GoogleRequest::Token { form }).await?;
-        let answer: TokenAnswer = serde_json::from_slice(&body)
-            .map_err(|_| format!("no access token: {}", refusal(status, &body)))?;
+        let answer: TokenAnswer =
+            serde_json::from_slice(&body).map_err(|_| format!("no access token: {}", refusal(status, &body)))?;
         *self.token() = Some((answer.access_token.clone(), now_s + answer.expires_in / 2));
         Ok(answer.access_token)
     }

@@ -32,11 +32,7 @@ pub trait HumanCheck: Send + Sync + 'static {
     ///
     /// # Errors
     /// The reason why the service has not decided.
-    fn verify<'a>(
-        &'a self,
-        answer: &'a str,
-        attempt: Attempt,
-    ) -> BoxFuture<'a, Result<bool, String>>;
+    fn verify<'a>(&'a self, answer: &'a str, attempt: Attempt) -> BoxFuture<'a, Result<bool, String>>;
 }
 
 /// A person's answer for one purpose, such as joining an event. It is the same when the person sends the answer again, because the first request was lost or

@@ -107,8 +107,7 @@ impl Shop {
     /// must not grant anything at another house.
     pub fn url_of(&self, house: u128) -> Option<&str> {
         let own = self.domains.of_house(HouseId(house));
-        own.map(|domain| domain.url.as_str())
-            .or(self.public_url.as_deref())
+        own.map(|domain| domain.url.as_str()).or(self.public_url.as_deref())
     }
 }
 
@@ -229,8 +228,7 @@ impl ApiConfig {
     /// have to protect one secret only.
     pub fn from_secret(cluster: &str, secret: &[u8], dev: bool) -> Self {
         let key = |label: &str| -> [u8; 32] {
-            let mut mac =
-                Hmac::<Sha256>::new_from_slice(secret).expect("HMAC takes keys of any length");
+            let mut mac = Hmac::<Sha256>::new_from_slice(secret).expect("HMAC takes keys of any length");
             for part in [cluster, "\0", label] {
                 mac.update(part.as_bytes());
             }

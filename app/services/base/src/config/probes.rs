@@ -41,11 +41,7 @@ pub enum SenderVerdict {
 
 impl SenderFinding {
     fn new(step: &'static str, text: String, verdict: SenderVerdict) -> Self {
-        Self {
-            step,
-            text,
-            verdict,
-        }
+        Self { step, text, verdict }
     }
 
     pub fn fine(step: &'static str, text: String) -> Self {
@@ -65,8 +61,7 @@ impl SenderFinding {
     pub fn unanswered(step: &'static str, domain: &str, why: &str) -> Self {
         let kind = step.to_uppercase();
         let text = format!("the {kind} record of {domain} could not be read: {why}");
-        let remedy =
-            "check the name servers of this machine, or look the record up at your DNS provider";
+        let remedy = "check the name servers of this machine, or look the record up at your DNS provider";
         Self::not_checked(step, text, remedy)
     }
 }

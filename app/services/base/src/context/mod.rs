@@ -200,11 +200,7 @@ impl SaleContext {
         accounts: impl Into<Accounts>,
     ) -> Result<Self, String> {
         let resources = Resources::new(config, accounts.into())?;
-        Ok(Self(Arc::new(Scope::new(
-            resources,
-            backend,
-            Tenant::default(),
-        ))))
+        Ok(Self(Arc::new(Scope::new(resources, backend, Tenant::default()))))
     }
 
     /// The whole context.
@@ -226,21 +222,12 @@ impl SaleContext {
 impl Context {
     /// # Errors
     /// The reason why a configured key cannot be used.
-    pub fn new(
-        backend: Arc<dyn Backend>,
-        config: ApiConfig,
-        accounts: impl Into<Accounts>,
-    ) -> Result<Self, String> {
+    pub fn new(backend: Arc<dyn Backend>, config: ApiConfig, accounts: impl Into<Accounts>) -> Result<Self, String> {
         let resources = Resources::new(config, accounts.into())?;
         Ok(Self::of(resources, backend, None, Tenant::default()))
     }
 
-    fn of(
-        resources: Arc<Resources>,
-        backend: Arc<dyn Backend>,
-        live: Option<Self>,
-        tenant: Tenant,
-    ) -> Self {
+    fn of(resources: Arc<Resources>, backend: Arc<dyn Backend>, live: Option<Self>, tenant: Tenant) -> Self {
         let sale = SaleContext(Arc::new(Scope {
             core: Some(backend.clone()),
             live,

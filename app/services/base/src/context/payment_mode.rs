@@ -28,19 +28,11 @@ impl SaleContext {
     pub fn lacks_provider(&self, house: u128) -> bool {
         match self.core() {
             Ok(_) => self.accounts.lacks_provider(house),
-            Err(_) => {
-                self.read_account_of(Some(house), |it| it.provider == NO_PROVIDER) == Some(true)
-            }
+            Err(_) => self.read_account_of(Some(house), |it| it.provider == NO_PROVIDER) == Some(true),
         }
     }
 
-    fn read_account_of<T>(
-        &self,
-        house: Option<u128>,
-        read: impl FnOnce(&AccountSettings) -> T,
-    ) -> Option<T> {
-        read_catalogue(&*self.backend, |it| {
-            it.payment_accounts().of_house(house).map(read)
-        })
+    fn read_account_of<T>(&self, house: Option<u128>, read: impl FnOnce(&AccountSettings) -> T) -> Option<T> {
+        read_catalogue(&*self.backend, |it| it.payment_accounts().of_house(house).map(read))
     }
 }

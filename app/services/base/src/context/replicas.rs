@@ -31,9 +31,7 @@ impl SaleContext {
 
     /// As [`Self::event`], for the owner of a waiting room.
     pub fn event_or_phase(&self, event: EventId) -> Result<Arc<EventRecord>, Problem> {
-        self.backend
-            .event(event)
-            .ok_or_else(rejections::unknown_event)
+        self.backend.event(event).ok_or_else(rejections::unknown_event)
     }
 
     /// An event whose tickets are requested.
@@ -58,9 +56,7 @@ impl SaleContext {
         } else {
             Err(Problem::new(
                 Code::NOT_READY,
-                format!(
-                    "possible from cluster version {version} on (`usher cluster upgrade --finish`)"
-                ),
+                format!("possible from cluster version {version} on (`usher cluster upgrade --finish`)"),
             ))
         }
     }
@@ -99,10 +95,9 @@ impl SaleContext {
         look: impl FnOnce(SeatsView<'_>, Freshness) -> T,
     ) -> Result<T, Problem> {
         let (mut look, mut result) = (Some(look), None);
-        self.backend
-            .read_seats(shard, event, &mut |seats, freshness| {
-                result = look.take().map(|look| look(seats, freshness));
-            })?;
+        self.backend.read_seats(shard, event, &mut |seats, freshness| {
+            result = look.take().map(|look| look(seats, freshness));
+        })?;
         Ok(result.ok_or(NoReplica { shard })?)
     }
 
@@ -114,10 +109,9 @@ impl SaleContext {
     ) -> Result<(Option<T>, Freshness), Problem> {
         let (shard, event) = (record.plan.rules.waiting_room_shard, record.plan.event);
         let (mut look, mut result) = (Some(look), None);
-        self.backend
-            .read_room(shard, event, &mut |room, freshness| {
-                result = look.take().map(|look| (room.map(look), freshness));
-            })?;
+        self.backend.read_room(shard, event, &mut |room, freshness| {
+            result = look.take().map(|look| (room.map(look), freshness));
+        })?;
         Ok(result.ok_or(NoReplica { shard })?)
     }
 
@@ -140,11 +134,7 @@ impl SaleContext {
     }
 
     /// Like [`Self::read`], and `NOT_READY` in the case of [`Self::read_current_room`].
-    pub fn read_current<T>(
-        &self,
-        shard: ShardId,
-        look: impl FnOnce(&Ledger, Freshness) -> T,
-    ) -> Result<T, Problem> {
+    pub fn read_current<T>(&self, shard: ShardId, look: impl FnOnce(&Ledger, Freshness) -> T) -> Result<T, Problem> {
         if self.is_current(shard)? {
             self.read(shard, look)
         } else {
@@ -173,11 +163,7 @@ impl SaleContext {
     ///
     /// # Errors
     /// `NO_REPLICA`. Callers pass it on: an absent replica is not absent data.
-    pub fn read<T>(
-        &self,
-        shard: ShardId,
-        look: impl FnOnce(&Ledger, Freshness) -> T,
-    ) -> Result<T, Problem> {
+    pub fn read<T>(&self, shard: ShardId, look: impl FnOnce(&Ledger, Freshness) -> T) -> Result<T, Problem> {
         Ok(backend::read(&*self.backend, shard, look)?)
     }
 }
@@ -194,9 +180,7 @@ impl Context {
     pub fn is_scheduled(&self, record: &EventRecord) -> bool {
         let (rules, now) = (&record.plan.rules, self.backend.now());
         rules.unpaused_sale(now) == Sale::Scheduled
-            || rules.sale == Sale::Paused
-                && now < rules.opens_at
-                && self.is_paused_by_repair(record)
+            || rules.sale == Sale::Paused && now < rules.opens_at && self.is_paused_by_repair(record)
     }
 
     /// Checks that the box office may give out seats of an event. It ignores an organizer's pause, but not that of a repair.
@@ -236,8 +220,6 @@ pub fn linearizable(consistency: Option<&str>) -> Result<bool, Problem> {
     match consistency {
         None | Some("local") => Ok(false),
         Some("linearizable") => Ok(true),
-        Some(_) => {
-            Err(Problem::new(Code::QUERY_INVALID, "local or linearizable").at("consistency"))
-        }
+        Some(_) => Err(Problem::new(Code::QUERY_INVALID, "local or linearizable").at("consistency")),
     }
 }

@@ -21,10 +21,7 @@ impl SaleContext {
     ///
     /// # Errors
     /// `OVERLOADED` if too many files wait.
-    pub async fn admit_upload(
-        &self,
-        client: Option<AddressBlock>,
-    ) -> Result<UploadPermit, Problem> {
+    pub async fn admit_upload(&self, client: Option<AddressBlock>) -> Result<UploadPermit, Problem> {
         Ok(UploadPermit {
             _permit: self.pools.uploads.enter(self.tenant, 1).await?,
             imports: Calculations::new(&self.pools.imports, self.tenant),
@@ -38,10 +35,7 @@ impl UploadPermit {
     ///
     /// # Errors
     /// `OVERLOADED` if too many files wait.
-    pub async fn read<T: Send + 'static>(
-        &self,
-        read: impl FnOnce() -> T + Send + 'static,
-    ) -> Result<T, Problem> {
+    pub async fn read<T: Send + 'static>(&self, read: impl FnOnce() -> T + Send + 'static) -> Result<T, Problem> {
         self.imports.run(self.client, read).await
     }
 }

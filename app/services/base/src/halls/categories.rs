@@ -18,9 +18,8 @@ impl Places<'_> {
             match (self.record().details.area_named(name), self.hall()) {
                 (Some(area), _) => sections.extend(area.sections()),
                 (None, Some(hall)) => {
-                    let is_meant = |section: &charts::Section| {
-                        hall.categories[usize::from(section.category)].is_called(name)
-                    };
+                    let is_meant =
+                        |section: &charts::Section| hall.categories[usize::from(section.category)].is_called(name);
                     let of_hall = (0..).zip(&hall.sections);
                     let meant = of_hall.filter(|(_, section)| is_meant(section));
                     sections.extend(meant.map(|(number, _)| SectionNo(number)));

@@ -7,9 +7,9 @@ use std::sync::Arc;
 
 use image::{DynamicImage, ImageDecoder, ImageFormat, RgbaImage};
 use moxcms::{
-    Chromaticity, CicpColorPrimaries, CicpProfile, ColorPrimaries, ColorProfile, DataColorSpace,
-    Layout, MatrixCoefficients, ToneReprCurve, TransferCharacteristics, Transform16BitExecutor,
-    TransformOptions, curve_from_gamma,
+    Chromaticity, CicpColorPrimaries, CicpProfile, ColorPrimaries, ColorProfile, DataColorSpace, Layout,
+    MatrixCoefficients, ToneReprCurve, TransferCharacteristics, Transform16BitExecutor, TransformOptions,
+    curve_from_gamma,
 };
 use png::ScaledFloat;
 use zune_jpeg::JpegDecoder;
@@ -101,10 +101,7 @@ fn embedded_profile(decoder: &mut dyn ImageDecoder) -> Result<Option<ColorProfil
 }
 
 /// A PNG file has four ways to state its colour space. The first one that it uses applies: `cICP`, `iCCP`, `sRGB`, or `gAMA` and `cHRM`.
-fn png_profile(
-    file: &[u8],
-    decoder: &mut dyn ImageDecoder,
-) -> Result<Option<ColorProfile>, ColourError> {
+fn png_profile(file: &[u8], decoder: &mut dyn ImageDecoder) -> Result<Option<ColorProfile>, ColourError> {
     let mut chunks = png::Decoder::new(Cursor::new(file));
     chunks.set_ignore_text_chunk(true);
     chunks.set_ignore_iccp_chunk(true);

@@ -16,21 +16,16 @@ impl SaleContext {
     /// A document that is in memory. `None` says nothing about whether it exists.
     pub fn loaded_document(&self, id: DocumentId) -> Option<Bytes> {
         let pin = self.halls.documents.get(id);
-        pin.map(|pin| pin.bytes())
-            .or_else(|| self.document_in_state(id))
+        pin.map(|pin| pin.bytes()).or_else(|| self.document_in_state(id))
     }
 
     pub(super) fn has_document(&self, id: DocumentId) -> bool {
-        read_catalogue(&*self.backend, |catalogue| {
-            catalogue.documents().contains(id)
-        })
+        read_catalogue(&*self.backend, |catalogue| catalogue.documents().contains(id))
     }
 
     /// The bytes of a document that is not a file.
     pub fn document_in_state(&self, id: DocumentId) -> Option<Bytes> {
-        let bytes = read_catalogue(&*self.backend, |catalogue| {
-            catalogue.documents().get(id).cloned()
-        });
+        let bytes = read_catalogue(&*self.backend, |catalogue| catalogue.documents().get(id).cloned());
         bytes.map(Bytes::from_owner)
     }
 }

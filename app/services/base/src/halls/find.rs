@@ -46,21 +46,15 @@ impl SaleContext {
     /// The picture with the id `id`; `None` if there is none. Its file is not read.
     pub fn picture(&self, id: &str) -> Option<Picture> {
         let id = parse_document(id).ok()?;
-        read_catalogue(&*self.backend, |catalogue| {
-            match catalogue.documents().get(id) {
-                Some(bytes) => recognise(bytes).ok(),
-                None => Picture::of_file(catalogue.documents().file(id)?),
-            }
+        read_catalogue(&*self.backend, |catalogue| match catalogue.documents().get(id) {
+            Some(bytes) => recognise(bytes).ok(),
+            None => Picture::of_file(catalogue.documents().file(id)?),
         })
     }
 }
 
 /// The hall with the id `id`, for unauthenticated requests.
-pub async fn hall(
-    context: &Context,
-    client: Option<AddressBlock>,
-    id: &str,
-) -> Result<Arc<LoadedHall>, Problem> {
+pub async fn hall(context: &Context, client: Option<AddressBlock>, id: &str) -> Result<Arc<LoadedHall>, Problem> {
     let document = parse_document(id)?;
     if let Some(known) = context.halls.use_again(document) {
         return Ok(known);

@@ -50,9 +50,7 @@ pub fn recognise(picture: &[u8]) -> Result<Picture, String> {
 impl Picture {
     /// `None` if the file is no picture.
     pub(super) fn of_file(file: &DocumentFile) -> Option<Self> {
-        let (_, kind) = MEDIA_TYPES
-            .into_iter()
-            .find(|(format, _)| *format == file.format)?;
+        let (_, kind) = MEDIA_TYPES.into_iter().find(|(format, _)| *format == file.format)?;
         Some(Self {
             kind,
             width: file.width as usize,

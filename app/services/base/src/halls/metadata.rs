@@ -13,9 +13,7 @@ const PNG_CHUNKS: [&[u8]; 15] = [
 ];
 
 const WEBP_HEADER_BYTES: usize = 12;
-const WEBP_CHUNKS: [&[u8]; 7] = [
-    b"VP8X", b"VP8 ", b"VP8L", b"ALPH", b"ANIM", b"ANMF", b"ICCP",
-];
+const WEBP_CHUNKS: [&[u8]; 7] = [b"VP8X", b"VP8 ", b"VP8L", b"ALPH", b"ANIM", b"ANMF", b"ICCP"];
 /// The bits of the chunk `VP8X` that announce Exif and XMP data (RFC 9649, section 2.7).
 const WEBP_METADATA_FLAGS: u8 = 0b1100;
 
@@ -31,11 +29,7 @@ pub fn without_metadata(picture: Bytes) -> Bytes {
         file if file.starts_with(b"RIFF") && file.len() >= WEBP_HEADER_BYTES => webp(file),
         file => jpeg(file),
     };
-    if picture == cleaned {
-        picture
-    } else {
-        cleaned.into()
-    }
+    if picture == cleaned { picture } else { cleaned.into() }
 }
 
 /// Splits off up to `count` bytes; a truncated file has fewer.

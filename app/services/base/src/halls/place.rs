@@ -55,14 +55,11 @@ impl<'a> Places<'a> {
             _ => 1,
         };
         let (row, number) = seat_ids::row_and_number(seats_per_row, seat);
-        let chair = self
-            .section(section)
-            .and_then(|known| known.chair(row - 1, number - 1));
+        let chair = self.section(section).and_then(|known| known.chair(row - 1, number - 1));
         match chair {
             Some((row, chair)) => self.painted(section, row, chair),
             None => {
-                let is_accessible =
-                    matches!(layout, Some(Layout::Seated(grid)) if grid.accessible.contains(&seat));
+                let is_accessible = matches!(layout, Some(Layout::Seated(grid)) if grid.accessible.contains(&seat));
                 PlaceView {
                     block: self.record.section_name(section).to_owned(),
                     row_label: row.to_string(),
@@ -98,9 +95,7 @@ impl<'a> Places<'a> {
                     }
                 }
                 _ => {
-                    if let (Ok(row @ 1..), Ok(seat @ 1..)) =
-                        (row.parse::<u16>(), seat.parse::<u16>())
-                    {
+                    if let (Ok(row @ 1..), Ok(seat @ 1..)) = (row.parse::<u16>(), seat.parse::<u16>()) {
                         add(row - 1, seat - 1);
                     }
                 }
@@ -170,11 +165,7 @@ impl<'a> Places<'a> {
     }
 
     pub fn section(&self, section: SectionNo) -> Option<&Section> {
-        self.hall
-            .as_ref()?
-            .hall
-            .sections
-            .get(usize::from(section.0))
+        self.hall.as_ref()?.hall.sections.get(usize::from(section.0))
     }
 
     fn painted(&self, section: SectionNo, row: &GridRow, chair: &Chair) -> PlaceView {
@@ -187,11 +178,7 @@ impl<'a> Places<'a> {
             row_label: row.label.clone(),
             seat_label: chair.number.to_string(),
             entrance: block.and_then(|block| block.entrance.clone()),
-            features: chair
-                .features()
-                .iter()
-                .map(|feature| feature.name().into())
-                .collect(),
+            features: chair.features().iter().map(|feature| feature.name().into()).collect(),
         }
     }
 }

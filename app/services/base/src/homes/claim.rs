@@ -38,11 +38,7 @@ impl SaleContext {
     }
 
     /// As [`Self::known_home`]. A front asks a core node.
-    pub async fn look_up_home(
-        &self,
-        plan: &EventPlan,
-        buyer: BuyerId,
-    ) -> Result<Option<ShardId>, Problem> {
+    pub async fn look_up_home(&self, plan: &EventPlan, buyer: BuyerId) -> Result<Option<ShardId>, Problem> {
         let (event, person) = (plan.event, Claimant::Person(buyer));
         if let Some(home) = self.known_home(plan, person) {
             return Ok(Some(home));
@@ -54,28 +50,17 @@ impl SaleContext {
     }
 
     /// `None` only if no claim has been acknowledged.
-    pub async fn current_home(
-        &self,
-        plan: &EventPlan,
-        claimant: Claimant,
-    ) -> Result<Option<ShardId>, Problem> {
+    pub async fn current_home(&self, plan: &EventPlan, claimant: Claimant) -> Result<Option<ShardId>, Problem> {
         if let Some(home) = self.known_home(plan, claimant) {
             return Ok(Some(home));
         }
         let registrar = registrar(plan, claimant);
-        self.backend
-            .catch_up(registrar, self.config.limits.deadline)
-            .await?;
+        self.backend.catch_up(registrar, self.config.limits.deadline).await?;
         self.read(registrar, |ledger, _| ledger.home_of(plan.event, claimant))
     }
 
     /// The home of a buyer or a card, which is `wanted` if they had none.
-    pub async fn claim_home(
-        &self,
-        plan: &EventPlan,
-        claimant: Claimant,
-        wanted: ShardId,
-    ) -> Result<ShardId, Problem> {
+    pub async fn claim_home(&self, plan: &EventPlan, claimant: Claimant, wanted: ShardId) -> Result<ShardId, Problem> {
         if let Some(home) = self.known_home(plan, claimant) {
             return Ok(home);
         }
@@ -85,22 +70,12 @@ impl SaleContext {
             is_for_cards: matches!(claimant, Claimant::Card(_)),
         };
         let (home, answer) = oneshot::channel();
-        if self.claims.enqueue(
-            lane,
-            WaitingClaim {
-                claimant,
-                wanted,
-                home,
-            },
-        )? {
+        if self.claims.enqueue(lane, WaitingClaim { claimant, wanted, home })? {
             self.tasks.spawn_always(self.clone().propose_batches(lane));
         }
         match timeout(self.config.limits.deadline, answer).await {
             Ok(answer) => answer.map_err(|_| BackendError::Stopping)?,
-            Err(_) => Err(BackendError::NoLeader {
-                shard: lane.registrar,
-            }
-            .into()),
+            Err(_) => Err(BackendError::NoLeader { shard: lane.registrar }.into()),
         }
     }
 
@@ -132,19 +107,11 @@ impl SaleContext {
                 .flat_map(|night| counters.clone().map(|it| ledger.own_count(night.event, it)))
                 .sum::<u32>()
         };
-        plan.shards()
-            .into_iter()
-            .map(|shard| self.read(shard, count))
-            .sum()
+        plan.shards().into_iter().map(|shard| self.read(shard, count)).sum()
     }
 
     /// Lets a shard count tickets of a buyer or a card: it becomes their home, or learns which one is. Returns the home.
-    pub async fn introduce(
-        &self,
-        plan: &EventPlan,
-        claimant: Claimant,
-        shard: ShardId,
-    ) -> Result<ShardId, Problem> {
+    pub async fn introduce(&self, plan: &EventPlan, claimant: Claimant, shard: ShardId) -> Result<ShardId, Problem> {
         if !plan.is_spread() {
             return Ok(shard);
         }
@@ -156,8 +123,7 @@ impl SaleContext {
                 .read(shard, |ledger, _| ledger.home_of(plan.event, claimant))?
                 .is_none()
         {
-            self.propose_claims(plan.event, shard, vec![(claimant, home)])
-                .await?;
+            self.propose_claims(plan.event, shard, vec![(claimant, home)]).await?;
         }
         Ok(home)
     }
@@ -168,17 +134,11 @@ impl SaleContext {
         while let Some(batch) = self.claims.next_batch(lane) {
             let started = Instant::now();
             let claims = batch.iter().map(|it| (it.claimant, it.wanted)).collect();
-            let homes = self
-                .propose_claims(lane.event, lane.registrar, claims)
-                .await;
+            let homes = self.propose_claims(lane.event, lane.registrar, claims).await;
             for (at, claim) in batch.into_iter().enumerate() {
-                let home = homes
-                    .as_ref()
-                    .map(|homes| homes[at])
-                    .map_err(Problem::clone);
+                let home = homes.as_ref().map(|homes| homes[at]).map_err(Problem::clone);
                 if let (Ok(home), false) = (&home, has_replica) {
-                    self.claims
-                        .remember(lane.event, claim.claimant, *home, restores);
+                    self.claims.remember(lane.event, claim.claimant, *home, restores);
                 }
                 // Fails if the request has ended.
                 let _ = claim.home.send(home);
@@ -204,11 +164,7 @@ impl SaleContext {
     }
 
     /// Proposes a command whose effect the caller cannot see, so that an unknown outcome is an ordinary failure.
-    pub(super) async fn propose_unseen(
-        &self,
-        shard: ShardId,
-        command: Command,
-    ) -> Result<Acceptance, Problem> {
+    pub(super) async fn propose_unseen(&self, shard: ShardId, command: Command) -> Result<Acceptance, Problem> {
         let deadline = self.config.limits.deadline;
         let proposed = self.backend.propose(shard, command, deadline).await;
         let committed = proposed.map_err(|error| match error {
@@ -216,9 +172,7 @@ impl SaleContext {
             error => error,
         })?;
         committed.outcome.map_err(|why| match why {
-            Rejection::EventUnknown => {
-                Problem::new(Code::NOT_READY, "the event is being installed")
-            }
+            Rejection::EventUnknown => Problem::new(Code::NOT_READY, "the event is being installed"),
             why => rejections::problem(why),
         })
     }

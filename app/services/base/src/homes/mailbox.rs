@@ -22,11 +22,7 @@ impl SaleContext {
         caller: &Caller,
         wanted: ShardId,
     ) -> Result<Option<ShardId>, Problem> {
-        match caller
-            .address
-            .mailbox
-            .filter(|_| plan.rules.counts_mailboxes)
-        {
+        match caller.address.mailbox.filter(|_| plan.rules.counts_mailboxes) {
             // Boxed, because few reservations need it.
             Some(mailbox) => Box::pin(self.link(plan, caller.person, mailbox, wanted))
                 .await
@@ -36,11 +32,7 @@ impl SaleContext {
     }
 
     /// The linked accounts of a person's mailbox but their own, according to the local replicas.
-    pub fn other_accounts(
-        &self,
-        plan: &EventPlan,
-        person: BuyerId,
-    ) -> Result<Vec<BuyerId>, Problem> {
+    pub fn other_accounts(&self, plan: &EventPlan, person: BuyerId) -> Result<Vec<BuyerId>, Problem> {
         let mut all = BTreeSet::new();
         for shard in plan.shards() {
             all.extend(self.read(shard, |ledger, _| ledger.other_accounts(plan.event, person))?);

@@ -39,8 +39,7 @@ impl Context {
 
     /// The logo on receipts. `file` is the picture with this id.
     pub fn logo_on_receipts(&self, id: DocumentId, file: Bytes) -> Option<Arc<Logo>> {
-        self.paper_logos
-            .get(id, Paper::Receipt, || Some(file), for_paper)
+        self.paper_logos.get(id, Paper::Receipt, || Some(file), for_paper)
     }
 }
 

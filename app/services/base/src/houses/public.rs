@@ -29,15 +29,10 @@ impl Context {
     }
 
     /// The logo on a receipt of that time. If no node has its file, the receipt is written without it.
-    pub async fn logo_file_at(
-        &self,
-        event: &EventRecord,
-        at: Timestamp,
-    ) -> Option<(DocumentId, Bytes)> {
+    pub async fn logo_file_at(&self, event: &EventRecord, at: Timestamp) -> Option<(DocumentId, Bytes)> {
         let id = self.house_of(event)?.logo_at(at)?;
         let loaded = self.load_document(id).await;
-        let loaded =
-            loaded.inspect_err(|problem| tracing::warn!(?problem, "a receipt has no logo"));
+        let loaded = loaded.inspect_err(|problem| tracing::warn!(?problem, "a receipt has no logo"));
         Some((id, loaded.ok()??.bytes()))
     }
 
@@ -74,19 +69,13 @@ pub fn legal_texts(context: &Context, event_id: &str) -> Result<HouseTexts, Prob
 fn legal_translations(house: &House) -> Option<Translations> {
     let legal = [&house.imprint, &house.privacy, &house.terms, &house.contact];
     let all = house.translations.iter();
-    Translations::of(&Vec::from_iter(
-        all.filter(|it| legal.contains(&&it.original)).cloned(),
-    ))
+    Translations::of(&Vec::from_iter(all.filter(|it| legal.contains(&&it.original)).cloned()))
 }
 
 pub fn public_house(house: &House, event: EventId) -> PublicHouse {
     let address = |text: &String, page: LegalPage| match Statement::parse(text).ok()? {
         // The shop's page leads to the translation in the reader's language.
-        Statement::At(address)
-            if catalogue::TranslatedText::find(&house.translations, text).is_none() =>
-        {
-            Some(address)
-        }
+        Statement::At(address) if catalogue::TranslatedText::find(&house.translations, text).is_none() => Some(address),
         _ => Some(format!("/e/{}/{}", text::id(event.0), page.name())),
     };
     PublicHouse {

@@ -39,10 +39,7 @@ impl Key {
     pub fn new(issuer: &Issuer) -> Result<Self, String> {
         let verifier = match &issuer.key {
             IssuerKey::Hs256(secret) if secret.len() < 32 => {
-                return Err(format!(
-                    "issuer {}: an HS256 secret needs 32 bytes",
-                    issuer.name
-                ));
+                return Err(format!("issuer {}: an HS256 secret needs 32 bytes", issuer.name));
             }
             IssuerKey::Hs256(secret) => Verifier::Hs256(hmac(secret)),
             IssuerKey::EdDsa(bytes) => VerifyingKey::from_bytes(bytes)
@@ -69,13 +66,10 @@ impl Key {
     fn verify(&self, message: &[u8], signature: &[u8]) -> bool {
         match &self.verifier {
             // `verify_slice` compares in constant time.
-            Verifier::Hs256(mac) => mac
-                .clone()
-                .chain_update(message)
-                .verify_slice(signature)
-                .is_ok(),
-            Verifier::EdDsa(key) => Signature::from_slice(signature)
-                .is_ok_and(|signature| key.verify_strict(message, &signature).is_ok()),
+            Verifier::Hs256(mac) => mac.clone().chain_update(message).verify_slice(signature).is_ok(),
+            Verifier::EdDsa(key) => {
+                Signature::from_slice(signature).is_ok_and(|signature| key.verify_strict(message, &signature).is_ok())
+            }
         }
     }
 }
@@ -124,15 +118,10 @@ pub fn verify(keys: &[Key], token: &str, now: Timestamp) -> Result<Caller, &'sta
     }
     let (message, signature) = token.rsplit_once('.').ok_or("the token is not a JWT")?;
     let (header, claims) = message.split_once('.').ok_or("the token is not a JWT")?;
-    let decode = |text: &str| {
-        URL_SAFE_NO_PAD
-            .decode(text)
-            .map_err(|_| "the token is not a JWT")
-    };
+    let decode = |text: &str| URL_SAFE_NO_PAD.decode(text).map_err(|_| "the token is not a JWT");
     let signature = decode(signature)?;
     let header = decode(header)?;
-    let header: Header<'_> =
-        serde_json::from_slice(&header).map_err(|_| "the token's header is malformed")?;
+    let header: Header<'_> = serde_json::from_slice(&header).map_err(|_| "the token's header is malformed")?;
     if header.crit.is_some() {
         return Err("the token needs an extension that is not supported");
     }
@@ -141,11 +130,9 @@ pub fn verify(keys: &[Key], token: &str, now: Timestamp) -> Result<Caller, &'sta
         .find(|key| key.matches(&header) && key.verify(message.as_bytes(), &signature))
         .ok_or("the token's signature is not valid")?;
     let claims = decode(claims)?;
-    let claims: Claims<'_> =
-        serde_json::from_slice(&claims).map_err(|_| "the token's claims are malformed")?;
+    let claims: Claims<'_> = serde_json::from_slice(&claims).map_err(|_| "the token's claims are malformed")?;
     let now_s = now.0 / 1_000;
-    let is_past =
-        |at: Option<u64>| at.is_none_or(|at| at <= now_s.saturating_add(CLOCK_AHEAD_S_MAX));
+    let is_past = |at: Option<u64>| at.is_none_or(|at| at <= now_s.saturating_add(CLOCK_AHEAD_S_MAX));
     if claims.iss != key.issuer {
         return Err("the token's issuer is not the key's");
     }
@@ -174,8 +161,7 @@ pub fn verify(keys: &[Key], token: &str, now: Timestamp) -> Result<Caller, &'sta
     };
     let house = claims.usher_house.as_deref().map(|house| {
         let id = u128::from_str_radix(house, 16);
-        id.map(HouseId)
-            .map_err(|_| "the token's house is not an id")
+        id.map(HouseId).map_err(|_| "the token's house is not an id")
     });
     Ok(Caller {
         house: house.transpose()?,
@@ -199,9 +185,6 @@ pub fn sign(secret: &[u8], claims: &serde_json::Value) -> String {
 /// Signs claims with HS256. `header` is in base64url.
 pub(super) fn sign_with_header(secret: &[u8], header: &str, claims: &serde_json::Value) -> String {
     let message = format!("{header}.{}", URL_SAFE_NO_PAD.encode(claims.to_string()));
-    let tag = hmac(secret)
-        .chain_update(message.as_bytes())
-        .finalize()
-        .into_bytes();
+    let tag = hmac(secret).chain_update(message.as_bytes()).finalize().into_bytes();
     format!("{message}.{}", URL_SAFE_NO_PAD.encode(tag))
 }

@@ -171,9 +171,7 @@ impl Identities {
             return Ok(caller);
         }
         let caller = match providers.iter().find(|it| it.has_issued(token)) {
-            Some(provider) => {
-                provider_token::verify(provider, &self.people, &self.mail_domains, token, now)?
-            }
+            Some(provider) => provider_token::verify(provider, &self.people, &self.mail_domains, token, now)?,
             None => verify_jwt()?,
         };
         verified.put(token, caller);

@@ -30,8 +30,7 @@ pub(super) fn verify(
         Err(error) => return Err(refused(error.to_string())),
     };
     let address = identity.verified_email.as_deref().and_then(Address::parse);
-    let address =
-        address.ok_or_else(|| refused("the token states no verified e-mail address".to_owned()))?;
+    let address = address.ok_or_else(|| refused("the token states no verified e-mail address".to_owned()))?;
     let mut roles = [Role::Operator, Role::Organizer, Role::Gate].into_iter();
     let role = roles.find(|role| identity.roles.iter().any(|name| name == role.name()));
     Ok(Caller {

@@ -44,9 +44,7 @@ pub struct SessionClaims {
 impl SessionTokens {
     pub fn new(config: &ApiConfig) -> Self {
         Self {
-            public_key: SigningKey::from_bytes(&config.session_key)
-                .verifying_key()
-                .to_bytes(),
+            public_key: SigningKey::from_bytes(&config.session_key).verifying_key().to_bytes(),
             mac_key: config.session_mac_key,
             cluster_key: Sha256::new()
                 .chain_update(config.session_mac_key)

@@ -129,9 +129,7 @@ impl ShortCode {
     pub fn text(self) -> String {
         let mut text = String::with_capacity(19);
         for (number, five) in self.0.as_chunks::<5>().0.iter().enumerate() {
-            let bits = five
-                .iter()
-                .fold(0u64, |bits, byte| bits << 8 | u64::from(*byte));
+            let bits = five.iter().fold(0u64, |bits, byte| bits << 8 | u64::from(*byte));
             for at in 0..8 {
                 if at % 4 == 0 && number + at > 0 {
                     text.push('-');
@@ -145,9 +143,7 @@ impl ShortCode {
 
     /// Letter case, spaces and dashes do not matter, nor do letters that look like digits.
     pub fn parse(text: &str) -> Option<Self> {
-        let letters = text
-            .chars()
-            .filter(|letter| !letter.is_whitespace() && *letter != '-');
+        let letters = text.chars().filter(|letter| !letter.is_whitespace() && *letter != '-');
         let digits: Option<Vec<u64>> = letters
             .map(|letter| {
                 let letter = match letter.to_ascii_uppercase() {
@@ -202,9 +198,7 @@ impl ShortCode {
         let lengths = LENGTHS
             .into_iter()
             .filter(|it| *it != digits.len() && *it >= number.len());
-        lengths
-            .map(|length| format!("{number:0>length$}"))
-            .collect()
+        lengths.map(|length| format!("{number:0>length$}")).collect()
     }
 
     /// Names the ticket in lists for doors.

@@ -88,10 +88,7 @@ fn is_digits(text: &str) -> bool {
 
 /// The digits behind a signed code, as in `HTTPS://TICKETS.EXAMPLE/T/CODE/123456`.
 pub fn digits_behind(text: &str) -> Option<&str> {
-    let mut parts = text
-        .trim()
-        .split('/')
-        .skip_while(|part| part.len() != CHARS);
+    let mut parts = text.trim().split('/').skip_while(|part| part.len() != CHARS);
     parts.nth(1).filter(|part| is_digits(part))
 }
 

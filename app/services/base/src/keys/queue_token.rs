@@ -55,21 +55,14 @@ impl QueueTokens {
             return Err("queue_keys: at least one is needed".to_owned());
         }
         Ok(Self {
-            keys: keys
-                .iter()
-                .map(|key| (key.key_id, hmac(&key.secret)))
-                .collect(),
+            keys: keys.iter().map(|key| (key.key_id, hmac(&key.secret))).collect(),
         })
     }
 
     pub fn sign(&self, ticket: &QueueTicket) -> String {
         let (key_id, mac) = &self.keys[0];
         let mut bytes = Vec::with_capacity(TOKEN_BYTES_MAX);
-        let kind = if ticket.is_verified {
-            VERIFIED
-        } else {
-            UNVERIFIED
-        };
+        let kind = if ticket.is_verified { VERIFIED } else { UNVERIFIED };
         bytes.extend([kind, *key_id]);
         bytes.extend(ticket.event.0.to_be_bytes());
         let mask = buyer_mask(mac, kind, ticket.event, ticket.entry);
@@ -106,10 +99,8 @@ impl QueueTokens {
         if genuine.is_err() && !planted!(TokenUnsigned) {
             return None;
         }
-        let u128_at =
-            |at: usize| u128::from_be_bytes(signed[at..at + 16].try_into().expect("16 bytes"));
-        let u64_at =
-            |at: usize| u64::from_be_bytes(signed[at..at + 8].try_into().expect("8 bytes"));
+        let u128_at = |at: usize| u128::from_be_bytes(signed[at..at + 16].try_into().expect("16 bytes"));
+        let u64_at = |at: usize| u64::from_be_bytes(signed[at..at + 8].try_into().expect("8 bytes"));
         let (event, entry) = (EventId(u128_at(2)), Entry::from_number(u64_at(34)));
         Some(QueueTicket {
             event,
@@ -130,10 +121,7 @@ fn buyer_mask(mac: &Hmac<Sha256>, kind: u8, event: EventId, entry: Entry) -> u12
     if kind == VERIFIED {
         return 0;
     }
-    let mac = mac
-        .clone()
-        .chain_update(b"mask")
-        .chain_update(event.0.to_be_bytes());
+    let mac = mac.clone().chain_update(b"mask").chain_update(event.0.to_be_bytes());
     let hash = mac.chain_update(entry.to_number().to_be_bytes()).finalize();
     catalogue::text::id_of(hash.into_bytes().into())
 }

@@ -69,9 +69,7 @@ struct CachedSigner {
 
 impl Signer<Signature> for CachedSigner {
     fn try_sign(&self, message: &[u8]) -> Result<Signature, SignatureError> {
-        Ok(self
-            .signatures
-            .get_or_insert_with(message, || self.key.sign(message)))
+        Ok(self.signatures.get_or_insert_with(message, || self.key.sign(message)))
     }
 }
 
@@ -82,8 +80,7 @@ impl TicketKeys {
         let published = keys.iter().map(|key| PublishedKey {
             key_id: key.key_id.clone(),
             alg: "Ed25519".to_owned(),
-            public_key: URL_SAFE_NO_PAD
-                .encode(SigningKey::from_bytes(&key.seed).verifying_key().as_bytes()),
+            public_key: URL_SAFE_NO_PAD.encode(SigningKey::from_bytes(&key.seed).verifying_key().as_bytes()),
         });
         let set = TicketKeySet {
             keys: published.collect(),
@@ -146,17 +143,12 @@ impl TicketKeys {
 /// this.
 pub fn verify(token: &str, keys: &TicketKeySet) -> Option<TicketPayload> {
     let (message, signature) = token.split_once('.')?;
-    let payload: TicketPayload =
-        serde_json::from_slice(&URL_SAFE_NO_PAD.decode(message).ok()?).ok()?;
+    let payload: TicketPayload = serde_json::from_slice(&URL_SAFE_NO_PAD.decode(message).ok()?).ok()?;
     let key = keys
         .keys
         .iter()
         .find(|key| key.key_id == payload.k && key.alg == "Ed25519")?;
-    let public: [u8; 32] = URL_SAFE_NO_PAD
-        .decode(&key.public_key)
-        .ok()?
-        .try_into()
-        .ok()?;
+    let public: [u8; 32] = URL_SAFE_NO_PAD.decode(&key.public_key).ok()?.try_into().ok()?;
     let signature = Signature::from_slice(&URL_SAFE_NO_PAD.decode(signature).ok()?).ok()?;
     let key = VerifyingKey::from_bytes(&public).ok()?;
     key.verify_strict(message.as_bytes(), &signature).ok()?;

@@ -92,21 +92,12 @@ impl Context {
     ///
     /// # Errors
     /// As [`Self::open_profile`].
-    pub fn order_profile(
-        &self,
-        person: BuyerId,
-        order: OrderId,
-    ) -> Result<Option<Profile>, Problem> {
+    pub fn order_profile(&self, person: BuyerId, order: OrderId) -> Result<Option<Profile>, Problem> {
         self.order_profile_at(person, order, PRESENT)
     }
 
     /// [`Self::order_profile`] as it was at a time, unless the person was erased since.
-    pub fn order_profile_at(
-        &self,
-        person: BuyerId,
-        order: OrderId,
-        at: Timestamp,
-    ) -> Result<Option<Profile>, Problem> {
+    pub fn order_profile_at(&self, person: BuyerId, order: OrderId, at: Timestamp) -> Result<Option<Profile>, Problem> {
         let (own, entered) = read_people(&*self.backend, |people, _| {
             let own = people.person(person).cloned();
             (own, people.customer(person, order).cloned())
@@ -117,17 +108,12 @@ impl Context {
         Ok(match entered {
             None => own,
             // The person was erased. If they have signed in again, mails reach them.
-            Some(entered) if entered.is_empty() => {
-                own.map(|own| Profile::new(own.email, own.language))
-            }
+            Some(entered) if entered.is_empty() => own.map(|own| Profile::new(own.email, own.language)),
             Some(entered) => {
                 let entered = self.open_profile(&entered)?;
                 let own = own.filter(|own| !(is_later && own.is_dated));
                 let language = own.map_or(entered.language, |own| own.language);
-                Some(Profile {
-                    language,
-                    ..entered
-                })
+                Some(Profile { language, ..entered })
             }
         })
     }

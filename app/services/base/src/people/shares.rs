@@ -31,9 +31,7 @@ impl Context {
             let house = houses().find(|house| chosen.0 == Some(*house));
             house.or_else(|| houses().next())
         };
-        let house = caller
-            .event
-            .map_or_else(of_member, |it| self.house_id_of(it));
+        let house = caller.event.map_or_else(of_member, |it| self.house_id_of(it));
         let house = Some(house.unwrap_or(HouseId(caller.person.0)));
         let member = Member::Person(caller.person);
         Tenant { house, member }
@@ -43,10 +41,7 @@ impl Context {
     pub fn by_house<T>(&self, items: impl IntoIterator<Item = (EventId, T)>) -> Vec<Vec<T>> {
         let mut by_house: BTreeMap<_, Vec<T>> = BTreeMap::new();
         for (event, item) in items {
-            by_house
-                .entry(self.house_id_of(event))
-                .or_default()
-                .push(item);
+            by_house.entry(self.house_id_of(event)).or_default().push(item);
         }
         by_house.into_values().collect()
     }
@@ -80,8 +75,7 @@ impl Context {
             let counted = PeopleCommand::ForHouse { house, command };
             let committed = backend.propose_people(entry.clone(), counted, deadline);
             match committed.await?.outcome {
-                Err(PeopleRejection::Full | PeopleRejection::StandbyMax)
-                    if self.is_only_house(house) => {}
+                Err(PeopleRejection::Full | PeopleRejection::StandbyMax) if self.is_only_house(house) => {}
                 outcome => return Ok(outcome),
             }
         }

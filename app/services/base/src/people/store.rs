@@ -10,10 +10,7 @@ use crate::{Context, rejections};
 
 impl Context {
     /// Proposes a command to the people's store. A rejection becomes a problem.
-    pub async fn propose_people(
-        &self,
-        command: PeopleCommand,
-    ) -> Result<PeopleAcceptance, Problem> {
+    pub async fn propose_people(&self, command: PeopleCommand) -> Result<PeopleAcceptance, Problem> {
         let deadline = self.config.limits.deadline;
         let committed = self.backend.propose_people(None, command, deadline).await?;
         let outcome = committed.outcome;
@@ -31,9 +28,7 @@ impl Context {
         if let (Some(person), true) = read() {
             return Ok(person);
         }
-        self.backend
-            .catch_up(SYSTEM, self.config.limits.deadline)
-            .await?;
+        self.backend.catch_up(SYSTEM, self.config.limits.deadline).await?;
         // The stated age is a bound and can still be high: after a start, until the leader has answered.
         let (caught_up, _) = read();
         caught_up.ok_or_else(|| {

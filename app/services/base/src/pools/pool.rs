@@ -133,11 +133,7 @@ impl ResourcePool {
         !state.houses.is_empty() || !state.members.is_empty()
     }
 
-    fn claim(
-        &self,
-        claim: RequestedUnits,
-        may_wait: bool,
-    ) -> Result<(Permit, oneshot::Receiver<()>), Problem> {
+    fn claim(&self, claim: RequestedUnits, may_wait: bool) -> Result<(Permit, oneshot::Receiver<()>), Problem> {
         let (grant, granted) = oneshot::channel();
         let mut state = self.lock();
         let [.., own] = state.accounts(claim.tenant);
@@ -158,11 +154,7 @@ impl ResourcePool {
             return Err(self.refuse());
         }
         let pool = self.clone();
-        let permit = Permit {
-            pool,
-            number,
-            claim,
-        };
+        let permit = Permit { pool, number, claim };
         Ok((permit, granted))
     }
 
@@ -280,17 +272,12 @@ impl State {
 }
 
 /// Whether a claim is within the shares of its house and its caller, if the pool, the house and the caller use this much.
-fn fits(
-    [size, house_max]: [usize; 2],
-    [total, house, member]: [usize; 3],
-    claim: RequestedUnits,
-) -> bool {
+fn fits([size, house_max]: [usize; 2], [total, house, member]: [usize; 3], claim: RequestedUnits) -> bool {
     let share = |size: usize, others| {
         let available = size.saturating_sub(others);
         Usage::share(size, others).max(available.min(INDIVISIBLE_MAX))
     };
     let of_house = share(size, total - house).min(house_max);
     let is_divided = claim.tenant.member != Member::All;
-    house + claim.units <= of_house
-        && (!is_divided || member + claim.units <= share(of_house, house - member))
+    house + claim.units <= of_house && (!is_divided || member + claim.units <= share(of_house, house - member))
 }

@@ -66,11 +66,7 @@ impl<K: Hash + Eq, V: Clone + Send + 'static> SharedResults<K, V> {
                 Ok(value)
             }
             Err(problem) => match known {
-                Some((age_ms, old))
-                    if problem.code() == Code::OVERLOADED && age_ms < OLD_MS_MAX =>
-                {
-                    Ok(old)
-                }
+                Some((age_ms, old)) if problem.code() == Code::OVERLOADED && age_ms < OLD_MS_MAX => Ok(old),
                 _ => Err(problem),
             },
         }

@@ -28,10 +28,7 @@ impl Tenant {
     /// A buyer belongs to no house.
     pub fn of_buyer(buyer: BuyerId) -> Self {
         let member = Member::Person(buyer);
-        Self {
-            house: None,
-            member,
-        }
+        Self { house: None, member }
     }
 
     /// Tells unknown callers apart by their address.

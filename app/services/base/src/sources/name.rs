@@ -46,10 +46,8 @@ impl SourceName {
     /// The name of a tracking link. `None` if it would lose a part, a number, or the end of a part.
     pub fn of_link(text: &str) -> Option<Self> {
         let name = Self::parse(text).filter(|name| name.0 != OTHER_SOURCE)?;
-        let fits = |part: &str| {
-            part.trim().to_lowercase().len() <= NAME_PART_BYTES_MAX
-                && digits(part) <= PART_DIGITS_MAX
-        };
+        let fits =
+            |part: &str| part.trim().to_lowercase().len() <= NAME_PART_BYTES_MAX && digits(part) <= PART_DIGITS_MAX;
         let has_all_parts = name.0.split('/').count() == text.split('/').count();
         (has_all_parts && text.split('/').all(fits)).then_some(name)
     }
@@ -104,8 +102,7 @@ fn with_checksum(name: &str) -> String {
     let mut spans = words.windows(3).chain(words.windows(1));
     let date = spans.find(|it| is_date(it)).map(|it| it.join("-"));
     let hash = Sha256::digest(name);
-    let letter =
-        |byte: &u8| char::from(CHECKSUM_ALPHABET[usize::from(*byte) % CHECKSUM_ALPHABET.len()]);
+    let letter = |byte: &u8| char::from(CHECKSUM_ALPHABET[usize::from(*byte) % CHECKSUM_ALPHABET.len()]);
     let checksum: String = hash.iter().take(CHECKSUM_LETTERS).map(letter).collect();
     let end = date.map(|date| date + "-").unwrap_or_default() + &checksum;
     let start: Vec<&str> = words.into_iter().filter(|it| digits(it) == 0).collect();
@@ -119,7 +116,5 @@ fn with_checksum(name: &str) -> String {
 fn is_date(words: &[&str]) -> bool {
     let lengths: Vec<usize> = words.iter().map(|it| it.len()).collect();
     let date = words.concat();
-    matches!(lengths[..], [4, 2, 2] | [8])
-        && date.starts_with("20")
-        && date.bytes().all(|it| it.is_ascii_digit())
+    matches!(lengths[..], [4, 2, 2] | [8]) && date.starts_with("20") && date.bytes().all(|it| it.is_ascii_digit())
 }

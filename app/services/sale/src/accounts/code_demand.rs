@@ -58,9 +58,7 @@ pub(super) async fn check(
         context.backend.now(),
     );
     match (checked, &context.config.human_check) {
-        (Err(refusal), Some(service)) => {
-            human_check::verify(&**service, &subjects[0], response.captcha, refusal).await
-        }
+        (Err(refusal), Some(service)) => human_check::verify(&**service, &subjects[0], response.captcha, refusal).await,
         (checked, _) => checked.map(drop),
     }
 }

@@ -11,12 +11,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use people::SignInId;
 use people::secrets::{PeopleSecrets, Purpose};
 
-pub(crate) fn seal_link(
-    secrets: &PeopleSecrets,
-    nonce: [u8; 12],
-    sign_in: SignInId,
-    address: &str,
-) -> String {
+pub(crate) fn seal_link(secrets: &PeopleSecrets, nonce: [u8; 12], sign_in: SignInId, address: &str) -> String {
     let plain = [&sign_in.0.to_be_bytes(), address.as_bytes()].concat();
     URL_SAFE_NO_PAD.encode(secrets.seal(Purpose::Link, nonce, &plain))
 }

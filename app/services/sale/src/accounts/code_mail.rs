@@ -39,19 +39,12 @@ fn message(
             .config
             .people
             .code_at(domain.map(|it| it.house), sign_in, digits),
-        domain
-            .map(|it| it.url.as_str())
-            .or(shop.public_url.as_deref()),
+        domain.map(|it| it.url.as_str()).or(shop.public_url.as_deref()),
     );
     let button = site.map(|url| {
         let (id, who) = (
             text::id(sign_in.0),
-            seal_link(
-                &context.config.people,
-                context.random_bytes(),
-                sign_in,
-                &profile.email,
-            ),
+            seal_link(&context.config.people, context.random_bytes(), sign_in, &profile.email),
         );
         let to = return_to.map_or(String::new(), |path| {
             format!("&to={}", utf8_percent_encode(path, NON_ALPHANUMERIC))
@@ -91,10 +84,7 @@ fn message(
             or: t.or.to_owned(),
         }),
         button,
-        details: vec![
-            Block::Facts { rows, plain },
-            Block::Text(t.never_share.to_owned()),
-        ],
+        details: vec![Block::Facts { rows, plain }, Block::Text(t.never_share.to_owned())],
         reason: t.ending.to_owned(),
         ..Email::default()
     };
@@ -105,11 +95,7 @@ fn message(
 ///
 /// The data is `return_to`, the path to open after the sign-in. If the code is for a house's own domain, the house's id and the domain's
 /// URL precede the path. The URL is stored because the node that sends the email may have different settings.
-pub(super) fn content(
-    context: &Context,
-    domain: Option<&Domain>,
-    return_to: Option<&str>,
-) -> Bytes {
+pub(super) fn content(context: &Context, domain: Option<&Domain>, return_to: Option<&str>) -> Bytes {
     let path = return_to.unwrap_or_default();
     let plain = match domain {
         Some(domain) => format!("{} {} {path}", text::id(domain.house.0), domain.url),
@@ -143,9 +129,7 @@ pub(crate) fn queued(context: &Context, mail: &Mail) -> Result<(Message, SignIn)
     });
     let (id, sign_in) = found.ok_or_else(|| NoMessage::Never("it has expired".to_owned()))?;
     let unreadable = || NoMessage::NotNow("it was encrypted with another `secret`".to_owned());
-    let profile = context
-        .open_profile(&sign_in.profile)
-        .map_err(|_| unreadable())?;
+    let profile = context.open_profile(&sign_in.profile).map_err(|_| unreadable())?;
     let (domain, return_to) = read_content(context, &mail.content).ok_or_else(unreadable)?;
     let message = message(
         context,

@@ -74,8 +74,7 @@ pub(super) fn check_wait(wait_s: u32) -> Result<(), Problem> {
 /// Returns `None` if the queue is at most half full, because this limit does not apply then.
 pub(super) fn client_share(context: &Context, wait_s: u32) -> Option<u32> {
     let half_s = WAIT_S_MAX / 2;
-    (wait_s > half_s)
-        .then(|| (codes_per_second(context) * f64::from(half_s) / CLIENT_SHARES).ceil() as u32)
+    (wait_s > half_s).then(|| (codes_per_second(context) * f64::from(half_s) / CLIENT_SHARES).ceil() as u32)
 }
 
 /// The queued emails with sign-in codes of one priority, oldest first. An email's text is only generated when the email is sent.
@@ -111,11 +110,7 @@ impl<const IS_LAST: bool> CodeMails<IS_LAST> {
 impl<const IS_LAST: bool> MailSource for CodeMails<IS_LAST> {
     type Id = u64;
 
-    const LANE: Lane = if IS_LAST {
-        Lane::LastCodes
-    } else {
-        Lane::Codes
-    };
+    const LANE: Lane = if IS_LAST { Lane::LastCodes } else { Lane::Codes };
 
     fn group(&self) -> u16 {
         SYSTEM.0
@@ -123,20 +118,14 @@ impl<const IS_LAST: bool> MailSource for CodeMails<IS_LAST> {
 
     fn due(&self, max: usize, is_wanted: &dyn Fn(&u64) -> bool) -> DueMails<u64> {
         read_people(&*self.context.backend, |people, freshness| DueMails {
-            ids: people
-                .codes(Self::PRIORITY)
-                .filter(is_wanted)
-                .take(max)
-                .collect(),
+            ids: people.codes(Self::PRIORITY).filter(is_wanted).take(max).collect(),
             waiting: people.codes_waiting(Self::PRIORITY),
             applied: freshness.index,
         })
     }
 
     fn is_due(&self, number: &u64) -> bool {
-        read_people(&*self.context.backend, |people, _| {
-            people.mail(*number).is_some()
-        })
+        read_people(&*self.context.backend, |people, _| people.mail(*number).is_some())
     }
 
     fn retries_max(&self) -> usize {
@@ -146,9 +135,7 @@ impl<const IS_LAST: bool> MailSource for CodeMails<IS_LAST> {
     fn note_postponed(&self, mails: usize) {
         if Self::PRIORITY == CodePriority::Ordinary {
             let now = self.context.backend.now();
-            self.context
-                .incidents
-                .note_postponed_codes(mails as u64, now);
+            self.context.incidents.note_postponed_codes(mails as u64, now);
         }
     }
 

@@ -11,8 +11,8 @@ use catalogue::backend::read_people;
 use catalogue::text;
 use ledger::BuyerId;
 use people::limits::{
-    CODE_DIGITS, CODE_DIGITS_UNDER_ATTACK, CODE_MS, CODES_PER_PERSON_MAX, CODES_WINDOW_MS,
-    STAFF_CODE_DIGITS, WRONG_CODES_USUAL,
+    CODE_DIGITS, CODE_DIGITS_UNDER_ATTACK, CODE_MS, CODES_PER_PERSON_MAX, CODES_WINDOW_MS, STAFF_CODE_DIGITS,
+    WRONG_CODES_USUAL,
 };
 use people::{CodePriority, PeopleAcceptance, PeopleCommand, Roles, SignIn, SignInId};
 use sha2::{Digest, Sha256};
@@ -68,10 +68,7 @@ pub async fn send(
         .recipient(&request.email)
         .map_err(|why| Problem::field("email", why.to_string()))?;
     if !request.return_to.as_deref().is_none_or(is_own_path) {
-        return Err(Problem::field(
-            "return_to",
-            "a path that starts with one slash",
-        ));
+        return Err(Problem::field("return_to", "a path that starts with one slash"));
     }
     let secrets = &context.config.people;
     let person = secrets.person_id(&address);
@@ -89,15 +86,7 @@ pub async fn send(
     if known_sign_in(context, sign_in).is_none() {
         code_queue::check_wait(email_wait_s)?;
         let by_client = count_request(CodeCount::Check)?;
-        code_demand::check(
-            context,
-            challenges,
-            person,
-            network,
-            by_client,
-            requester.response,
-        )
-        .await?;
+        code_demand::check(context, challenges, person, network, by_client, requester.response).await?;
         count_request(CodeCount::Add)?;
         if let Some(share) = code_queue::client_share(context, email_wait_s) {
             count_request(CodeCount::AddToBusyQueue(share))?;
@@ -121,16 +110,13 @@ pub async fn send(
     context
         .metrics
         .sign_ins
-        .get_or_create(&Kind {
-            kind: "code_requested",
-        })
+        .get_or_create(&Kind { kind: "code_requested" })
         .inc();
     let email_wait_s = email_wait_s.min((CODE_MS / 1_000) as u32);
     Ok(CodeAnswer {
         sign_in_id: text::id(sign_in.0),
         expires_at: text::time(until),
-        resend_after_s: (CODES_WINDOW_MS / 1_000) as u32 / CODES_PER_PERSON_MAX as u32 / 5
-            + email_wait_s,
+        resend_after_s: (CODES_WINDOW_MS / 1_000) as u32 / CODES_PER_PERSON_MAX as u32 / 5 + email_wait_s,
         email_wait_s,
     })
 }
@@ -176,14 +162,8 @@ pub(super) fn known_sign_in(context: &Context, id: SignInId) -> Option<SignIn> {
 
 /// Returns two values that are stored with a new sign-in code: a keyed hash of the requester's network address, and the code's number of
 /// digits.
-fn network_and_digits(
-    context: &Context,
-    person: BuyerId,
-    client: Option<AddressBlock>,
-) -> (u64, u8) {
-    let network = client.map_or(0, |client| {
-        context.config.people.network(person, &client.to_string())
-    });
+fn network_and_digits(context: &Context, person: BuyerId, client: Option<AddressBlock>) -> (u64, u8) {
+    let network = client.map_or(0, |client| context.config.people.network(person, &client.to_string()));
     let digits = read_people(&*context.backend, |people, _| {
         let known = people.person(person);
         let is_staff = known.is_some_and(|known| known.roles != Roles::default());

@@ -22,11 +22,7 @@ pub async fn show(context: &Context, caller: Caller) -> Result<MeView, Problem> 
 }
 
 /// Changes the caller's profile.
-pub async fn change(
-    context: &Context,
-    caller: Caller,
-    change: ProfileChange,
-) -> Result<MeView, Problem> {
+pub async fn change(context: &Context, caller: Caller, change: ProfileChange) -> Result<MeView, Problem> {
     let now = context.backend.now();
     let changed = change_profile(context, caller.person, |profile| {
         if caller.house.is_some() {
@@ -79,9 +75,7 @@ fn apply(change: &ProfileChange, now: Timestamp, profile: &mut Profile) -> Resul
 /// Ends the session to which the caller's token belongs.
 pub async fn sign_out(context: &Context, caller: Caller) -> Result<(), Problem> {
     if let Some(session) = caller.session {
-        context
-            .propose_people(PeopleCommand::EndSession { session })
-            .await?;
+        context.propose_people(PeopleCommand::EndSession { session }).await?;
     }
     Ok(())
 }
@@ -89,9 +83,7 @@ pub async fn sign_out(context: &Context, caller: Caller) -> Result<(), Problem> 
 /// Ends all sessions of the caller.
 pub async fn sign_out_everywhere(context: &Context, caller: Caller) -> Result<(), Problem> {
     let person = caller.person;
-    context
-        .propose_people(PeopleCommand::EndSessions { person })
-        .await?;
+    context.propose_people(PeopleCommand::EndSessions { person }).await?;
     Ok(())
 }
 
@@ -112,9 +104,7 @@ fn view_for(context: &Context, caller: &Caller, person: &Person) -> Result<MeVie
 
 pub fn me_view(context: &Context, id: BuyerId, person: &Person) -> Result<MeView, Problem> {
     let profile: Profile = context.open_profile(&person.profile)?;
-    let is_member = read_people(&*context.backend, |people, _| {
-        people.houses_of(id).next().is_some()
-    });
+    let is_member = read_people(&*context.backend, |people, _| people.houses_of(id).next().is_some());
     let roles = if is_member {
         person.roles.with(StaffRole::Organizer)
     } else {

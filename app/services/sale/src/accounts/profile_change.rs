@@ -66,15 +66,9 @@ pub(crate) async fn change_profile(
 /// missing name.
 ///
 /// Call this after the email address is verified and before the session starts. Once a session has started, the function changes nothing.
-pub(super) async fn adopt_language(
-    context: &Context,
-    person: BuyerId,
-    own: &Profile,
-) -> Result<(), Problem> {
+pub(super) async fn adopt_language(context: &Context, person: BuyerId, own: &Profile) -> Result<(), Problem> {
     let unclaimed = read_people(&*context.backend, |people, _| {
-        people
-            .activity(person)
-            .filter(|it| it.kind == AccountKind::Unclaimed)?;
+        people.activity(person).filter(|it| it.kind == AccountKind::Unclaimed)?;
         people.person(person).map(|known| known.profile.clone())
     });
     let Some(before) = unclaimed else {

@@ -28,13 +28,7 @@ pub const VALIDITY_MS: u64 = 3_600_000;
 const ACTION: &str = "staff.sign_in_link";
 
 /// The path and query of a new link for the cluster with this id. `nonces` must come from a cryptographic source.
-pub fn path(
-    secrets: &PeopleSecrets,
-    cluster: &str,
-    address: &str,
-    now: Timestamp,
-    nonces: [[u8; 12]; 2],
-) -> String {
+pub fn path(secrets: &PeopleSecrets, cluster: &str, address: &str, now: Timestamp, nonces: [[u8; 12]; 2]) -> String {
     let plain = format!("{} {cluster} {address}", now.plus_ms(VALIDITY_MS).0);
     let sealed = secrets.seal(Purpose::RestoreLink, nonces[0], plain.as_bytes());
     let id = id_of(&sealed);
@@ -70,11 +64,7 @@ impl RestoreLink {
     /// # Errors
     /// - `CODE_EXPIRED` if the link has expired or was used, or the shop is open.
     /// - `FORBIDDEN` if the person has no access to the back office.
-    pub(super) async fn sign_in(
-        self,
-        context: &Context,
-        key: Option<&str>,
-    ) -> Result<StartedSession, Problem> {
+    pub(super) async fn sign_in(self, context: &Context, key: Option<&str>) -> Result<StartedSession, Problem> {
         let (backend, secrets) = (&*context.backend, &context.config.people);
         let (now, person) = (backend.now(), secrets.person_id(&self.address));
         let secret = match key {
@@ -101,12 +91,7 @@ impl RestoreLink {
     }
 
     /// Whether the link belongs to this session. The audit log keeps only the first entry with the link's id.
-    async fn claim(
-        &self,
-        context: &Context,
-        person: BuyerId,
-        secret: &[u8; 32],
-    ) -> Result<bool, Problem> {
+    async fn claim(&self, context: &Context, person: BuyerId, secret: &[u8; 32]) -> Result<bool, Problem> {
         let (backend, deadline) = (&*context.backend, context.config.limits.deadline);
         let (person, session) = (text::id(person.0), text::id(session_id(secret).0));
         let entry = AuditEntry {

@@ -16,8 +16,7 @@ use ledger::{BuyerId, Timestamp};
 use people::address::Address;
 use people::secrets::session_id_at;
 use people::{
-    HouseId, NewSession, PeopleAcceptance, PeopleCommand, PeopleRejection, SessionId, SignIn,
-    SignInId, StaffRole,
+    HouseId, NewSession, PeopleAcceptance, PeopleCommand, PeopleRejection, SessionId, SignIn, SignInId, StaffRole,
 };
 use subtle::ConstantTimeEq;
 
@@ -100,9 +99,7 @@ pub async fn renew(
 ) -> Result<StartedSession, Problem> {
     let over = || Problem::new(Code::SESSION_OVER, "sign in again");
     let secret = URL_SAFE_NO_PAD.decode(&request.renewal_token).ok();
-    let secret: [u8; 32] = secret
-        .and_then(|bytes| bytes.try_into().ok())
-        .ok_or_else(over)?;
+    let secret: [u8; 32] = secret.and_then(|bytes| bytes.try_into().ok()).ok_or_else(over)?;
     let id = session_id_at(house, &secret);
     let now = context.backend.now();
     let read = || {
@@ -115,10 +112,7 @@ pub async fn renew(
     let (mut found, is_current) = read();
     // A session may have been started or ended a moment ago through another node.
     if found.is_none() || !is_current {
-        context
-            .backend
-            .catch_up(SYSTEM, context.config.limits.deadline)
-            .await?;
+        context.backend.catch_up(SYSTEM, context.config.limits.deadline).await?;
         found = read().0;
     }
     let (session, person) = found.ok_or_else(over)?;
@@ -149,9 +143,7 @@ pub(super) fn staff_role(name: Option<&str>) -> Result<Option<StaffRole>, Proble
 /// The secret is derived from this prefix and the sign-in's idempotency key or signature. Without the prefix, a sign-in that is repeated
 /// with a different role would return the existing session with a role that was never checked.
 pub(super) fn prefix(role: Option<StaffRole>) -> String {
-    role.map_or(String::new(), |role| {
-        format!("{}\0", Role::of_staff(role).name())
-    })
+    role.map_or(String::new(), |role| format!("{}\0", Role::of_staff(role).name()))
 }
 
 /// The claims of a session's tokens.
@@ -186,12 +178,7 @@ pub fn started_session(
     role: Option<StaffRole>,
     secret: [u8; 32],
 ) -> Result<StartedSession, Problem> {
-    let PeopleAcceptance::SessionStarted {
-        person,
-        profile,
-        until,
-    } = acceptance
-    else {
+    let PeopleAcceptance::SessionStarted { person, profile, until } = acceptance else {
         return Err(unexpected_acceptance());
     };
     let session = IssuedSession {
@@ -209,12 +196,7 @@ pub fn started_session(
     ))
 }
 
-fn issue_session(
-    context: &Context,
-    session: IssuedSession,
-    profile: &Profile,
-    secret: &[u8; 32],
-) -> StartedSession {
+fn issue_session(context: &Context, session: IssuedSession, profile: &Profile, secret: &[u8; 32]) -> StartedSession {
     let now = context.backend.now();
     let expires_at = now.plus_ms(TOKEN_MS).min(session.until);
     let role = session.role.map_or(Role::Buyer, Role::of_staff);

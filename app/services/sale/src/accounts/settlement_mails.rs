@@ -27,11 +27,7 @@ pub async fn lists_of(
 }
 
 /// Removes a person from these lists.
-pub async fn stop(
-    context: &Context,
-    house: Option<HouseId>,
-    person: BuyerId,
-) -> Result<(), Problem> {
+pub async fn stop(context: &Context, house: Option<HouseId>, person: BuyerId) -> Result<(), Problem> {
     for scope in lists_of(context, house, person).await? {
         let command = CatalogueCommand::RecordSettlementMailed {
             scope,

@@ -27,11 +27,7 @@ pub fn unavailable(reason: &'static str, detail: &'static str) -> Problem {
 ///
 /// # Errors
 /// `BANK_TRANSFER_UNAVAILABLE` if the order cannot be paid by bank transfer.
-pub fn deadline(
-    context: &Context,
-    record: &EventRecord,
-    order: &Order,
-) -> Result<Timestamp, Problem> {
+pub fn deadline(context: &Context, record: &EventRecord, order: &Order) -> Result<Timestamp, Problem> {
     let terms = record.plan.rules.bank_transfer;
     let terms = terms.ok_or_else(|| unavailable("off", "this event offers no bank transfer"))?;
     let house = context.house_of(record);
@@ -54,25 +50,19 @@ pub fn deadline(
     let mut used = TransferUse::default();
     let tour_shards = record.plan.rules.tour.iter().flat_map(|it| it.shards());
     for shard in BTreeSet::from_iter(tour_shards.chain(record.plan.shards())) {
-        used.add(context.read(shard, |ledger, _| {
-            ledger.transfer_use(order.event, order.buyer)
-        })?);
+        used.add(context.read(shard, |ledger, _| ledger.transfer_use(order.event, order.buyer))?);
     }
     if !used.allows(order, &record.plan) {
         let detail = "the buyer has too many extras unpaid, or has left orders unpaid for too long";
         return Err(unavailable("budget", detail));
     }
-    let checked = context.read(order.id.home(), |ledger, _| {
-        ledger.check_bank_transfer(order)
-    })?;
+    let checked = context.read(order.id.home(), |ledger, _| ledger.check_bank_transfer(order))?;
     let (seats, max) = checked.map_err(rejections::problem)?;
     let left = context.read(record.plan.first_shard(), |ledger, _| {
         max.saturating_sub(ledger.count(order.event, Counter::BankTransfers))
     })?;
     if left < u32::from(seats) {
-        Err(rejections::problem(Rejection::BankTransferSeatsMax {
-            left,
-        }))
+        Err(rejections::problem(Rejection::BankTransferSeatsMax { left }))
     } else {
         Ok(until.max(order.until))
     }
@@ -87,12 +77,7 @@ pub(crate) fn admission_rate_of_waiting(
     now: Timestamp,
 ) -> Result<Option<u32>, Problem> {
     let phases: Vec<_> = read_catalogue(&*context.backend, |catalogue| {
-        let members = record
-            .plan
-            .rules
-            .tour
-            .iter()
-            .flat_map(|it| catalogue.tour(it.id));
+        let members = record.plan.rules.tour.iter().flat_map(|it| catalogue.tour(it.id));
         members.filter(|it| it.plan.is_phase()).cloned().collect()
     });
     for room in phases.iter().map(|it| &**it).chain([record]) {

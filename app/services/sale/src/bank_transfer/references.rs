@@ -27,11 +27,7 @@ pub struct Referenced {
 /// The payment reference that a buyer quotes in the bank transfer for `order`.
 pub fn reference(order: &Order) -> Reference {
     let number = (order.id.0 & NUMBER_MASK) as u64;
-    let hash = id_of_key(
-        "usher payment reference 1",
-        order.buyer.0,
-        &number.to_string(),
-    );
+    let hash = id_of_key("usher payment reference 1", order.buyer.0, &number.to_string());
     Reference::of_number(number << HASH_BITS | hash as u64 & ((1 << HASH_BITS) - 1))
 }
 
@@ -55,9 +51,7 @@ pub fn orders_of(
     let numbers: BTreeSet<u128> = references.iter().filter_map(order_number).collect();
     let mut found = BTreeMap::<Reference, Vec<Referenced>>::new();
     let mut visit = |order: &Order, is_expired| {
-        let own = numbers
-            .contains(&(order.id.0 & NUMBER_MASK))
-            .then(|| reference(order));
+        let own = numbers.contains(&(order.id.0 & NUMBER_MASK)).then(|| reference(order));
         if let Some(own) = own.filter(|own| wanted.contains(own)) {
             let (order, all) = (order.clone(), found.entry(own).or_default());
             // An order can expire between two reads, and is then visited twice.

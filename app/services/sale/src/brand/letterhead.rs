@@ -45,23 +45,14 @@ pub struct Letterhead {
     test_notice: Option<&'static str>,
 }
 
-fn test_notice(
-    context: &SaleContext,
-    house: Option<HouseId>,
-    language: Language,
-) -> Option<&'static str> {
+fn test_notice(context: &SaleContext, house: Option<HouseId>, language: Language) -> Option<&'static str> {
     context
         .is_test_mode(house)
         .then(|| OrderMailTexts::of(language).test_mode)
 }
 
 impl LinkedPicture {
-    fn new(
-        context: &SaleContext,
-        site: &str,
-        id: DocumentId,
-        (copy, [width, height]): Format,
-    ) -> Option<Self> {
+    fn new(context: &SaleContext, site: &str, id: DocumentId, (copy, [width, height]): Format) -> Option<Self> {
         let id = text::id(id.0);
         let picture = context.picture(&id)?;
         let at_full_height = (picture.width * height).div_ceil(picture.height.max(1));
@@ -78,25 +69,17 @@ impl Letterhead {
     /// Creates the letterhead for an email that is not about an event, such as the email with a sign-in code. The house's custom text and
     /// reply-to address are omitted, so that a house cannot trick the recipient into replying with the code.
     pub fn new(context: &SaleContext, brand: Option<Brand>, language: Language) -> Self {
-        let at_site = brand
-            .as_ref()
-            .and_then(|it| Some((it, it.site_url(context)?)));
+        let at_site = brand.as_ref().and_then(|it| Some((it, it.site_url(context)?)));
         let name = brand.as_ref().and_then(Brand::name);
         Self {
             language,
             name: name.unwrap_or(&context.config.shop.name).to_owned(),
             home: at_site.map(|(brand, site)| format!("{site}{}", brand.link("/"))),
-            logo: at_site.and_then(|(brand, site)| {
-                LinkedPicture::new(context, site, brand.profile.logo?, LOGO)
-            }),
+            logo: at_site.and_then(|(brand, site)| LinkedPicture::new(context, site, brand.profile.logo?, LOGO)),
             poster: None,
             organizers_text: None,
             reply_to: None,
-            test_notice: test_notice(
-                context,
-                brand.as_ref().and_then(|it| it.house(context)),
-                language,
-            ),
+            test_notice: test_notice(context, brand.as_ref().and_then(|it| it.house(context)), language),
             legal: absolute_legal_links(context, brand.as_ref(), language),
             brand,
         }
@@ -158,10 +141,7 @@ impl Letterhead {
         let own = self.organizers_text.as_ref().map(|it| it.plain.as_str());
         let name = self.brand.as_ref().and_then(Brand::name);
         let own = own.into_iter().chain(name).map(str::to_owned);
-        let legal = self
-            .legal
-            .iter()
-            .map(|(title, url)| fill(labelled, &[title, url]));
+        let legal = self.legal.iter().map(|(title, url)| fill(labelled, &[title, url]));
         for paragraph in own.chain(legal) {
             text.truncate(text.trim_end().len());
             let _ = write!(text, "\n\n{paragraph}\n");

@@ -73,11 +73,7 @@ impl Brand {
 
     /// The branding for the page with this path and query. `domain` is the house's own domain if the request came to one. Returns `None` if
     /// the operator's branding applies.
-    pub fn of_page(
-        context: &SaleContext,
-        domain: Option<&Arc<Domain>>,
-        path: &str,
-    ) -> Option<Self> {
+    pub fn of_page(context: &SaleContext, domain: Option<&Arc<Domain>>, path: &str) -> Option<Self> {
         match domain {
             Some(domain) => Some(Self::at_domain(context, domain)),
             None => Self::shared(context, house_at(context, path)?),
@@ -153,14 +149,8 @@ impl Brand {
     }
 
     /// Titles and URLs of the legal pages. `site` is the beginning of absolute URLs, or empty for links within the shop.
-    pub fn legal_links(
-        &self,
-        shop: &Legal,
-        language: Language,
-        site: &str,
-    ) -> Vec<(&'static str, String)> {
-        let in_shop =
-            |page: LegalPage| format!("{site}{}", self.link(&format!("/{}", page.name())));
+    pub fn legal_links(&self, shop: &Legal, language: Language, site: &str) -> Vec<(&'static str, String)> {
+        let in_shop = |page: LegalPage| format!("{site}{}", self.link(&format!("/{}", page.name())));
         let url = |page: LegalPage| match self.statement(page, language) {
             "" => match shop.get(page).filter(|_| self.allows_operators(page))? {
                 Statement::At(url) => Some(url.clone()),

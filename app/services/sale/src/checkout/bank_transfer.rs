@@ -86,11 +86,7 @@ async fn held_order(context: &Context, id: OrderId) -> Result<Box<Order>, Proble
 ///
 /// This also schedules the payment reminder, before the buyer's choice is recorded, so that no order is left without a reminder. The
 /// reminder is not sent if the order has ended by then.
-async fn prepare(
-    context: &Context,
-    record: &EventRecord,
-    order: &Order,
-) -> Result<Timestamp, Problem> {
+async fn prepare(context: &Context, record: &EventRecord, order: &Order) -> Result<Timestamp, Problem> {
     let until = deadline(context, record, order)?;
     conditions::check_payment(context, order).await?;
     super::credit::remove_frozen(context, order).await?;

@@ -40,10 +40,7 @@ pub async fn list(context: &Context, caller: Caller) -> Result<CreditList, Probl
         }
         // The event at which it was granted has orders, so it is live or archived.
         let events = context.any_events(|_, organizer| organizer == account.issuer.0);
-        let Some(event) = events
-            .into_iter()
-            .find(|it| it.currency() == account.currency)
-        else {
+        let Some(event) = events.into_iter().find(|it| it.currency() == account.currency) else {
             continue;
         };
         let record = context.whole_record(&event).await?;
@@ -87,12 +84,7 @@ fn account_of(record: &EventRecord, order: &Order) -> Account {
 }
 
 /// Applies the credit of an account that is not frozen to a held order, or removes the order's credit.
-async fn use_credit(
-    context: &Context,
-    account: Account,
-    order: OrderId,
-    spends: bool,
-) -> Result<(), Problem> {
+async fn use_credit(context: &Context, account: Account, order: OrderId, spends: bool) -> Result<(), Problem> {
     let mut kept = Money::ZERO;
     if spends {
         gather(context, account, order).await?;
@@ -108,10 +100,7 @@ async fn use_credit(
         frozen: kept,
     };
     let deadline = context.config.limits.deadline;
-    let committed = context
-        .backend
-        .propose(order.home(), command, deadline)
-        .await?;
+    let committed = context.backend.propose(order.home(), command, deadline).await?;
     committed.outcome.map(drop).map_err(rejections::problem)
 }
 
@@ -121,8 +110,7 @@ async fn use_credit(
 /// `PRICE_CHANGED` with the new price, if credit was taken off.
 pub(super) async fn remove_frozen(context: &Context, order: &Order) -> Result<(), Problem> {
     // The price of an order that waits for a bank transfer is final.
-    if order.credit().is_none() || order.phase() != OrderPhase::Held || order.is_by_bank_transfer()
-    {
+    if order.credit().is_none() || order.phase() != OrderPhase::Held || order.is_by_bank_transfer() {
         return Ok(());
     }
     let (record, home) = (context.event(order.event)?, order.id.home());
@@ -132,10 +120,7 @@ pub(super) async fn remove_frozen(context: &Context, order: &Order) -> Result<()
         return Ok(());
     }
     use_credit(context, account, order.id, true).await?;
-    context
-        .backend
-        .catch_up(home, context.config.limits.deadline)
-        .await?;
+    context.backend.catch_up(home, context.config.limits.deadline).await?;
     let price = context.read(home, |ledger, _| ledger.order(order.id).map(Order::amount))?;
     match price.filter(|it| *it != order.amount()) {
         Some(price) => Err(expected_price::changed(&Price::of(&record, price.0))),

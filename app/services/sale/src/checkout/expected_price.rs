@@ -24,9 +24,7 @@ pub(crate) fn check_expected_price(
         return Ok(None);
     };
     let price = Price::of(&*context.event(found.event)?, found.amount().0);
-    let is_same = expected_price
-        .currency
-        .is_none_or(|known| known == price.currency);
+    let is_same = expected_price.currency.is_none_or(|known| known == price.currency);
     match found.phase() {
         OrderPhase::Held if !is_same => Err(changed(&price)),
         _ => Ok(Some(Money(expected_price.amount))),
@@ -36,9 +34,6 @@ pub(crate) fn check_expected_price(
 /// The refusal of a payment whose price has changed. Nothing is charged.
 pub(crate) fn changed(price: &Price) -> Problem {
     let Price { amount, currency } = price;
-    Problem::new(
-        Code::PRICE_CHANGED,
-        "nothing was charged; the order has another price",
-    )
-    .with("price", json!({ "amount": amount, "currency": currency }))
+    Problem::new(Code::PRICE_CHANGED, "nothing was charged; the order has another price")
+        .with("price", json!({ "amount": amount, "currency": currency }))
 }

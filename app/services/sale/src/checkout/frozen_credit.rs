@@ -33,14 +33,9 @@ pub(super) async fn frozen(context: &Context, account: Account) -> Result<Money,
 }
 
 /// Unlike a loss, a suspension is not passed on to the orders of exchanges.
-async fn has_suspended_origin(
-    live: &Context,
-    mut next: Option<ExchangeLink>,
-) -> Result<bool, Problem> {
+async fn has_suspended_origin(live: &Context, mut next: Option<ExchangeLink>) -> Result<bool, Problem> {
     while let Some(link) = next {
-        let read = |ledger: &Ledger, order: &Order| {
-            (ledger.is_suspended(order.id), order.exchanged_from())
-        };
+        let read = |ledger: &Ledger, order: &Order| (ledger.is_suspended(order.id), order.exchanged_from());
         match read_order(live, link.event, link.order, read)
             .await?
             .unwrap_or_default()
@@ -54,35 +49,22 @@ async fn has_suspended_origin(
 
 /// The orders that have granted credit to an account, each once. The shards are read before the archive, so an event that is being archived
 /// is not missed.
-pub(crate) async fn granting_orders(
-    live: &Context,
-    account: Account,
-) -> Result<Vec<(EventId, OrderId)>, Problem> {
+pub(crate) async fn granting_orders(live: &Context, account: Account) -> Result<Vec<(EventId, OrderId)>, Problem> {
     let mut orders = granting_orders_in(live, account)?;
     if live.has_archive() {
         let keys = vec![ArchiveKey::person(account.buyer)];
-        let found = live
-            .backend
-            .find_archived(keys, live.config.limits.deadline)
-            .await;
+        let found = live.backend.find_archived(keys, live.config.limits.deadline).await;
         if !found.is_complete {
-            return Err(Problem::new(
-                Code::NOT_READY,
-                "this node is still indexing the archive",
-            ));
+            return Err(Problem::new(Code::NOT_READY, "this node is still indexing the archive"));
         }
         for (_, event) in found.hits {
             // Few events have credit, so most files stay closed.
             let archived = live.backend.archived_event(event).filter(|it| {
                 let mut sums = it.contents.accounts.iter();
-                it.organizer == account.issuer.0
-                    && sums.any(|it| it.account == journal::Account::Credit)
+                it.organizer == account.issuer.0 && sums.any(|it| it.account == journal::Account::Credit)
             });
             if let Some(archived) = archived {
-                orders.extend(granting_orders_in(
-                    &live.in_archive(&archived).await?,
-                    account,
-                )?);
+                orders.extend(granting_orders_in(&live.in_archive(&archived).await?, account)?);
             }
         }
     }
@@ -91,10 +73,7 @@ pub(crate) async fn granting_orders(
     Ok(orders)
 }
 
-fn granting_orders_in(
-    context: &Context,
-    account: Account,
-) -> Result<Vec<(EventId, OrderId)>, Problem> {
+fn granting_orders_in(context: &Context, account: Account) -> Result<Vec<(EventId, OrderId)>, Problem> {
     let mut orders = Vec::new();
     for shard in context.router()?.shards() {
         context.read(shard, |ledger, _| {

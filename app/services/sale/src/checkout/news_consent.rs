@@ -27,12 +27,7 @@ const CONCURRENT_MAX: usize = 256;
 ///
 /// # Errors
 /// As [`consent::give`].
-pub async fn set(
-    context: &Context,
-    caller: Caller,
-    id: &str,
-    request: OrderConsentRequest,
-) -> Result<(), Problem> {
+pub async fn set(context: &Context, caller: Caller, id: &str, request: OrderConsentRequest) -> Result<(), Problem> {
     let person = caller.require_buyer()?;
     let found = find::find_own(context, id, person).await?;
     let house = HouseId(context.event(found.event())?.organizer);

@@ -55,12 +55,7 @@ pub enum PayOutcome {
 }
 
 /// Pays the caller's order, or issues the tickets of one that costs nothing.
-pub async fn pay(
-    context: &Context,
-    caller: Caller,
-    id: &str,
-    request: PayRequest,
-) -> Result<PayOutcome, Problem> {
+pub async fn pay(context: &Context, caller: Caller, id: &str, request: PayRequest) -> Result<PayOutcome, Problem> {
     let buyer = caller.require_buyer()?;
     let method = request.payment_method;
     if let Some(method) = &method {
@@ -260,11 +255,7 @@ pub async fn resume(
         return wait_for_outcome(context, order, 0, Instant::now() + wait, not_paid).await;
     };
     check(&proof, PAYMENT_METHOD_BYTES_MAX)?;
-    let command = Command::ResumePayment {
-        order,
-        buyer,
-        proof,
-    };
+    let command = Command::ResumePayment { order, buyer, proof };
     change_payment(context, order, command, not_paid).await
 }
 
@@ -285,10 +276,7 @@ async fn change_payment(
     let limits = &context.config.limits;
     let deadline = Instant::now() + limits.pay_wait;
     let home = order.home();
-    let committed = context
-        .backend
-        .propose(home, command, limits.deadline)
-        .await?;
+    let committed = context.backend.propose(home, command, limits.deadline).await?;
     committed.outcome.map_err(rejections::problem)?;
     wait_for_outcome(context, order, committed.index, deadline, when_held).await
 }
@@ -308,11 +296,7 @@ async fn wait_for_outcome(
             return Ok(PayOutcome::Processing);
         };
         if index >= started
-            && let Some(outcome) = final_outcome(
-                context,
-                &found.ok_or_else(orders::unknown_order)?,
-                when_held,
-            )
+            && let Some(outcome) = final_outcome(context, &found.ok_or_else(orders::unknown_order)?, when_held)
         {
             return outcome;
         }
@@ -333,25 +317,19 @@ async fn wait_for_outcome(
 }
 
 /// The result of a payment request, derived from the order's phase; `None` while the payment is undecided.
-fn final_outcome(
-    context: &Context,
-    order: &FoundOrder,
-    when_held: WhenHeld,
-) -> Option<Result<PayOutcome, Problem>> {
+fn final_outcome(context: &Context, order: &FoundOrder, when_held: WhenHeld) -> Option<Result<PayOutcome, Problem>> {
     match order.phase() {
-        OrderPhase::Opening | OrderPhase::Paying | OrderPhase::InDoubt | OrderPhase::Committed => {
-            None
-        }
+        OrderPhase::Opening | OrderPhase::Paying | OrderPhase::InDoubt | OrderPhase::Committed => None,
         OrderPhase::Paid => Some(Ok(PayOutcome::Paid {
             ticket_ids: order.ticket_ids(),
         })),
         OrderPhase::AwaitingBuyer => Some(Ok(PayOutcome::ActionRequired(buyer_action_view(order)))),
         OrderPhase::Held => Some(when_held(context, order)),
-        OrderPhase::Refunding | OrderPhase::Refunded => Some(Err(Problem::new(
-            Code::ORDER_OVER,
-            "the order was refunded",
-        )
-        .with("reason", "refunded"))),
+        OrderPhase::Refunding | OrderPhase::Refunded => {
+            Some(Err(
+                Problem::new(Code::ORDER_OVER, "the order was refunded").with("reason", "refunded")
+            ))
+        }
         OrderPhase::Closed(why) => Some(Err(rejections::problem(Rejection::OrderClosed { why }))),
     }
 }
@@ -377,21 +355,13 @@ fn not_paid(context: &Context, found: &FoundOrder) -> Result<PayOutcome, Problem
         )
         .with("attempts_left", found.attempts_left())
     } else {
-        Problem::new(
-            Code::ORDER_NOT_HELD_YET,
-            "the payment did not start; try again",
-        )
-        .retry_after_s(1)
+        Problem::new(Code::ORDER_NOT_HELD_YET, "the payment did not start; try again").retry_after_s(1)
     })
 }
 
 /// Identifies the buyer's card, so that the purchase limit per card can be enforced. The result is a keyed hash of the card's fingerprint
 /// from the payment provider. It is `None` if the provider reports no fingerprint in time.
-async fn instrument(
-    context: &Context,
-    gateway: &dyn PaymentGateway,
-    method: &str,
-) -> Option<Instrument> {
+async fn instrument(context: &Context, gateway: &dyn PaymentGateway, method: &str) -> Option<Instrument> {
     let fingerprint = timeout(FINGERPRINT_WITHIN, gateway.fingerprint(method)).await;
     fingerprint.ok().flatten().map(|fingerprint| {
         let hash = hmac(&context.config.instrument_key).chain_update(fingerprint);
@@ -433,9 +403,7 @@ async fn start_payment(
                 pause = (pause * 2).min(Duration::from_millis(250));
             }
             Err(Rejection::PriceChanged { price }) => {
-                let found = find::read_local(context, order)?
-                    .0
-                    .ok_or_else(orders::unknown_order)?;
+                let found = find::read_local(context, order)?.0.ok_or_else(orders::unknown_order)?;
                 let record = context.event(found.event())?;
                 return Err(expected_price::changed(&Price::of(&record, price.0)));
             }

@@ -52,10 +52,7 @@ pub(crate) fn bind(
                 Problem::new(code, detail).with("minimum", minimum.0)
             }
             NotPayable::Unsupported => {
-                let detail = format!(
-                    "the payment provider cannot charge {}",
-                    shown(purchase.amount)
-                );
+                let detail = format!("the payment provider cannot charge {}", shown(purchase.amount));
                 Problem::new(code, detail)
             }
             NotPayable::NoProvider => no_provider(),

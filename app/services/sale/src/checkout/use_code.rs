@@ -45,13 +45,8 @@ pub async fn set(
     }
     let command = Command::UseVoucher { order, buyer, code };
     let deadline = context.config.limits.deadline;
-    let committed = context
-        .backend
-        .propose(order.home(), command, deadline)
-        .await?;
-    committed
-        .outcome
-        .map_err(|why| rejections::problem(why).at("code"))?;
+    let committed = context.backend.propose(order.home(), command, deadline).await?;
+    committed.outcome.map_err(|why| rejections::problem(why).at("code"))?;
     let (found, _) = find_visible(context, id, &caller, Task::Counter, true).await?;
     let places = Places::of(context, &record)?;
     Ok(order_view(&places, &found, true))

@@ -202,10 +202,7 @@ fn block(html: &mut String, frame: &Frame<'_>, block: &Block) {
 }
 
 fn gap(html: &mut String, height: u8) {
-    let _ = write!(
-        html,
-        "{TABLE}><tr><td height=\"{height}\"></td></tr></table>"
-    );
+    let _ = write!(html, "{TABLE}><tr><td height=\"{height}\"></td></tr></table>");
 }
 
 /// A paragraph without margins; nothing if `text` is empty.
@@ -274,11 +271,7 @@ fn event(html: &mut String, frame: &Frame<'_>, [name, when, place]: [&str; 3]) {
 }
 
 /// `type_of` gives the colour and the weight of both cells of a row.
-fn table(
-    html: &mut String,
-    rows: &[[String; 2]],
-    type_of: impl Fn(usize) -> [(&'static str, u16); 2],
-) {
+fn table(html: &mut String, rows: &[[String; 2]], type_of: impl Fn(usize) -> [(&'static str, u16); 2]) {
     let _ = write!(html, "{TABLE} style=\"border-top:{RULE}\">");
     for (number, [label, value]) in rows.iter().enumerate() {
         let [(label_ink, label_weight), (ink, weight)] = type_of(number);
@@ -333,8 +326,7 @@ fn ticket(html: &mut String, ticket: &Ticket) {
         "{TABLE} style=\"table-layout:fixed;border:1px solid #7e8692;border-radius:8px\">\
          <tr><td bgcolor=\"{ground}\" style=\"padding:14px 16px;border-radius:7px 7px 0 0;color:{ink}\">"
     );
-    let style = if ticket.title.chars().count() <= LARGE_TITLE_CHARS_MAX && ticket.colours.is_some()
-    {
+    let style = if ticket.title.chars().count() <= LARGE_TITLE_CHARS_MAX && ticket.colours.is_some() {
         "font-size:36px;line-height:1.15;font-weight:700"
     } else {
         "font-size:24px;line-height:1.2;font-weight:700"
@@ -346,10 +338,7 @@ fn ticket(html: &mut String, ticket: &Ticket) {
     } else {
         ", "
     };
-    let _ = write!(
-        html,
-        "<p style=\"margin:0\"><b>{holder}</b>{comma}{ticket_type}</p>"
-    );
+    let _ = write!(html, "<p style=\"margin:0\"><b>{holder}</b>{comma}{ticket_type}</p>");
     for text in &ticket.lines {
         line(html, "font-size:14px", text);
     }

@@ -35,11 +35,7 @@ pub fn unlinked_paragraphs(text: &str) -> String {
 fn paragraphs_with(text: &str, convert: fn(&str) -> String) -> String {
     let mut html = String::with_capacity(text.len() + 256);
     for paragraph in text.trim().split("\n\n") {
-        let _ = write!(
-            html,
-            "<p style=\"margin:0 0 16px\">{}</p>",
-            convert(paragraph)
-        );
+        let _ = write!(html, "<p style=\"margin:0 0 16px\">{}</p>", convert(paragraph));
     }
     html
 }
@@ -48,11 +44,7 @@ fn paragraphs_with(text: &str, convert: fn(&str) -> String) -> String {
 pub fn linked(text: &str) -> String {
     let mut html = String::with_capacity(text.len() + 64);
     let mut rest = text;
-    while let Some(start) = ["https://", "http://"]
-        .iter()
-        .filter_map(|kind| rest.find(kind))
-        .min()
-    {
+    while let Some(start) = ["https://", "http://"].iter().filter_map(|kind| rest.find(kind)).min() {
         let (before, link) = rest.split_at(start);
         let end = link.find(|letter: char| letter.is_whitespace() || matches!(letter, '<' | '>'));
         let address = link[..end.unwrap_or(link.len())].trim_end_matches(BEHIND);
@@ -61,10 +53,7 @@ pub fn linked(text: &str) -> String {
         match address.split_once("://") {
             Some((_, host)) if !host.is_empty() => {
                 let address = escaped(address);
-                let _ = write!(
-                    html,
-                    "<a href=\"{address}\" style=\"color:#14171c\">{address}</a>"
-                );
+                let _ = write!(html, "<a href=\"{address}\" style=\"color:#14171c\">{address}</a>");
             }
             _ => html += &escaped(address),
         }

@@ -3,8 +3,7 @@
 use std::ops::RangeInclusive;
 
 use api_types::events::{
-    Amount, Area, AreaKind, Audience, CountsView, Day, PriceTier, SalePeriod, SectionArea,
-    current_tier,
+    Amount, Area, AreaKind, Audience, CountsView, Day, PriceTier, SalePeriod, SectionArea, current_tier,
 };
 use api_types::receipts::TaxRate;
 use catalogue::{AreaDetails, EventRecord, Tier, text};
@@ -61,9 +60,7 @@ fn tier_view(record: &EventRecord, tier: &Tier) -> PriceTier {
     PriceTier {
         name: known(&tier.name),
         price: plan.map_or(0, |plan| plan.price.0),
-        type_prices: sold
-            .map(|(it, price)| (it.name.clone(), Amount(price.0)))
-            .collect(),
+        type_prices: sold.map(|(it, price)| (it.name.clone(), Amount(price.0))).collect(),
         quantity: tier.quantity,
         until: tier.until.map(text::time),
     }
@@ -99,8 +96,7 @@ fn quantity_left(tier: &Tier, counts: &CountsView, now: Timestamp) -> Option<u64
         return Some(0);
     }
     let taken = counts.held + counts.sold;
-    tier.quantity
-        .map(|max| u64::from(max).saturating_sub(taken))
+    tier.quantity.map(|max| u64::from(max).saturating_sub(taken))
 }
 
 /// Returns the section of an area's first price tier that can still sell `count` places, see [`current_tier`].
@@ -130,12 +126,7 @@ pub fn is_public_admission(record: &EventRecord, section: SectionNo, now: Timest
 }
 
 /// Whether a section is offered now to buyers without a promo code. In an area, only the current price tier is offered.
-pub fn is_offered(
-    record: &EventRecord,
-    section: SectionNo,
-    by_section: &[CountsView],
-    now: Timestamp,
-) -> bool {
+pub fn is_offered(record: &EventRecord, section: SectionNo, by_section: &[CountsView], now: Timestamp) -> bool {
     record.plan.area(section).is_none_or(|terms| {
         let area = record.details.area_of(section);
         let current = area.and_then(|area| tier_for(area, by_section, 1, &[], now));
@@ -154,10 +145,7 @@ pub fn places_left(
     is_offered: impl Fn(SectionNo) -> bool,
 ) -> u64 {
     let counts = |section: SectionNo| {
-        let counts = by_section
-            .get(usize::from(section.0))
-            .copied()
-            .unwrap_or_default();
+        let counts = by_section.get(usize::from(section.0)).copied().unwrap_or_default();
         Counts {
             available: counts.available as u32,
             held: counts.held as u32,
@@ -207,19 +195,13 @@ pub(super) fn has_public_price(
 
 /// The range from the lowest to the highest price of an admission ticket on public sale. An area counts with its current price tier: if the
 /// tier at €40 is sold out and the next costs €50, the area counts with €50. `by_section` is only read for areas.
-pub fn price_range(
-    record: &EventRecord,
-    by_section: &[CountsView],
-    now: Timestamp,
-) -> RangeInclusive<Money> {
+pub fn price_range(record: &EventRecord, by_section: &[CountsView], now: Timestamp) -> RangeInclusive<Money> {
     let sections = (0..).map(SectionNo).zip(&record.plan.sections);
     let prices = sections
         .filter(|(it, _)| has_public_price(record, *it, by_section, now))
         .map(|(_, plan)| plan.price);
     let range = prices.fold(None, |range: Option<(Money, Money)>, price| {
-        Some(range.map_or((price, price), |(min, max)| {
-            (min.min(price), max.max(price))
-        }))
+        Some(range.map_or((price, price), |(min, max)| (min.min(price), max.max(price))))
     });
     let (min, max) = range.unwrap_or_default();
     min..=max

@@ -4,8 +4,7 @@ use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
 use api_types::events::{
-    About, CountsView, EventList, EventSummary, EventView, QueueView, SectionView, TicketTypeView,
-    TourMembership,
+    About, CountsView, EventList, EventSummary, EventView, QueueView, SectionView, TicketTypeView, TourMembership,
 };
 use api_types::orders::currency;
 use api_types::problem::Problem;
@@ -29,9 +28,7 @@ use super::organizer_name::organizer_name;
 pub fn candidates(context: &Context, filter: &Filter) -> Vec<Arc<EventRecord>> {
     let backend = &*context.backend;
     let mut records = match (filter.dates_of, filter.production) {
-        (Some(event), _) => read_catalogue(backend, |it| {
-            it.event(event).map_or(Vec::new(), |own| it.dates_of(own))
-        }),
+        (Some(event), _) => read_catalogue(backend, |it| it.event(event).map_or(Vec::new(), |own| it.dates_of(own))),
         (None, Some(id)) => read_catalogue(backend, |it| it.production(id).cloned().collect()),
         (None, None) => backend.events(),
     };
@@ -43,11 +40,7 @@ pub fn candidates(context: &Context, filter: &Filter) -> Vec<Arc<EventRecord>> {
 ///
 /// # Errors
 /// This node has no replica of a shard.
-pub fn page(
-    context: &SaleContext,
-    filter: &Filter,
-    records: Vec<Arc<EventRecord>>,
-) -> Result<EventList, Problem> {
+pub fn page(context: &SaleContext, filter: &Filter, records: Vec<Arc<EventRecord>>) -> Result<EventList, Problem> {
     let (records, has_more) = filter.page(records);
     let last = records.last().filter(|_| has_more);
     Ok(EventList {
@@ -60,10 +53,7 @@ pub fn page(
 ///
 /// # Errors
 /// This node has no replica of a shard.
-pub fn summaries(
-    context: &SaleContext,
-    records: &[Arc<EventRecord>],
-) -> Result<Vec<EventSummary>, Problem> {
+pub fn summaries(context: &SaleContext, records: &[Arc<EventRecord>]) -> Result<Vec<EventSummary>, Problem> {
     let mut counts: HashMap<EventId, CountsView> = HashMap::with_capacity(records.len());
     if !records.is_empty() {
         for shard in context.router()?.shards() {
@@ -77,8 +67,7 @@ pub fn summaries(
     }
     let now = context.backend.now();
     let summary = |record: &Arc<EventRecord>| {
-        let is_sum =
-            record.plan.rules.standby_sections.is_empty() && record.details.areas.is_empty();
+        let is_sum = record.plan.rules.standby_sections.is_empty() && record.details.areas.is_empty();
         let by_section = if is_sum {
             Vec::from_iter(counts.get(&record.plan.event).copied())
         } else {
@@ -139,11 +128,7 @@ impl<'a> EventSnapshot<'a> {
         Self::new(context, record, by_section)
     }
 
-    fn new(
-        context: &SaleContext,
-        record: &'a EventRecord,
-        by_section: Vec<CountsView>,
-    ) -> Result<Self, Problem> {
+    fn new(context: &SaleContext, record: &'a EventRecord, by_section: Vec<CountsView>) -> Result<Self, Problem> {
         let house = context.house_of(record);
         let places = Places::of(context, record)?;
         let now = context.backend.now();
@@ -171,13 +156,7 @@ impl<'a> EventSnapshot<'a> {
 
     pub fn view(&self) -> EventView {
         let house = self.house.as_deref();
-        event_view(
-            self.places.record(),
-            &self.places,
-            &self.revision,
-            house,
-            self.now,
-        )
+        event_view(self.places.record(), &self.places, &self.revision, house, self.now)
     }
 }
 
@@ -204,11 +183,7 @@ fn event_view(
                     ..counts
                 }
             };
-            let excluded = record
-                .details
-                .ticket_types
-                .iter()
-                .filter(|it| !it.is_sold_in(number));
+            let excluded = record.details.ticket_types.iter().filter(|it| !it.is_sold_in(number));
             SectionView {
                 zone: places.zone(number),
                 excluded_types: excluded.map(|it| it.name.clone()).collect(),
@@ -245,12 +220,7 @@ fn event_view(
             verify_at_turn: queue.verify_at_turn,
         }),
         chart_id: record.details.chart.map(|chart| text::id(chart.0)),
-        ticket_types: record
-            .details
-            .ticket_types
-            .iter()
-            .map(ticket_type)
-            .collect(),
+        ticket_types: record.details.ticket_types.iter().map(ticket_type).collect(),
         about: About {
             tax: None,
             translations: Translations::of(&record.details.translations),
@@ -287,12 +257,7 @@ pub fn public_tour_id(tour: EventId) -> String {
     text::id(base::input::id_of_key("usher tour 1", tour.0, ""))
 }
 
-fn section_view(
-    name: &str,
-    plan: &SectionPlan,
-    counts: CountsView,
-    in_hall: Option<InHall>,
-) -> SectionView {
+fn section_view(name: &str, plan: &SectionPlan, counts: CountsView, in_hall: Option<InHall>) -> SectionView {
     let InHall {
         block,
         category,
@@ -332,10 +297,7 @@ fn section_view(
 
 /// The seat counts of each section as they are shown to buyers. Seats that are reserved for the waiting list are shown as held. For the
 /// event's total, see [`areas::total`].
-pub fn counts_by_section(
-    context: &SaleContext,
-    record: &EventRecord,
-) -> Result<Vec<CountsView>, Problem> {
+pub fn counts_by_section(context: &SaleContext, record: &EventRecord) -> Result<Vec<CountsView>, Problem> {
     let mut counts = ledger_counts(context, record)?;
     // The places of imported tickets count as blocked, like their seats.
     for imported in &record.details.imported {
@@ -367,10 +329,7 @@ pub fn counts_by_section(
 }
 
 /// The seat counts of each section according to the ledgers. A section that its shard has not installed yet has its planned counts.
-pub fn ledger_counts(
-    context: &SaleContext,
-    record: &EventRecord,
-) -> Result<Vec<CountsView>, Problem> {
+pub fn ledger_counts(context: &SaleContext, record: &EventRecord) -> Result<Vec<CountsView>, Problem> {
     let mut counts: Vec<CountsView> = record.plan.sections.iter().map(planned_counts).collect();
     for shard in shards(record) {
         context.read_seats(shard, record.plan.event, |seats, _| {
@@ -446,9 +405,10 @@ fn sells_only_by_code(record: &EventRecord, by_section: &[CountsView], now: Time
     };
     let has_places = |(section, counts): (&SectionPlan, &CountsView)| {
         counts.available + counts.held > 0
-            && section.area.as_ref().is_some_and(|it| {
-                it.audience == ledger::events::Audience::Code && !it.is_extra() && now < it.ends_at
-            })
+            && section
+                .area
+                .as_ref()
+                .is_some_and(|it| it.audience == ledger::events::Audience::Code && !it.is_extra() && now < it.ends_at)
     };
     let sections = || record.plan.sections.iter();
     !sections().any(is_public)

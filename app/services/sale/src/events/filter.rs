@@ -43,17 +43,12 @@ pub struct Filter {
 
 /// The time by which an event is sorted: its start, or the opening of its sale if it has no date.
 fn time_of(record: &EventRecord) -> Timestamp {
-    record
-        .details
-        .starts_at
-        .unwrap_or(record.plan.rules.opens_at)
+    record.details.starts_at.unwrap_or(record.plan.rules.opens_at)
 }
 
 /// The variants of a text that the search compares: in lower case, and also without accents and punctuation if it has any.
 fn spellings(text: &str) -> Vec<String> {
-    let is_plain = text
-        .chars()
-        .all(|it| it.is_ascii_alphanumeric() || it == ' ');
+    let is_plain = text.chars().all(|it| it.is_ascii_alphanumeric() || it == ' ');
     let plain = (!is_plain).then(|| plain_words(text).join(" "));
     let plain = plain.filter(|plain| !plain.is_empty());
     plain.into_iter().chain([text.to_lowercase()]).collect()
@@ -65,21 +60,19 @@ impl Filter {
     /// # Errors
     /// A parameter is invalid; the problem names it.
     pub fn parse(query: ListQuery) -> Result<Self, Problem> {
-        let invalid =
-            |field: &str, detail: String| Problem::new(Code::QUERY_INVALID, detail).at(field);
+        let invalid = |field: &str, detail: String| Problem::new(Code::QUERY_INVALID, detail).at(field);
         let limit = match query.limit {
             _ if query == ListQuery::default() => ALL_EVENTS_MAX,
             None => PAGE_EVENTS,
             Some(limit) if (1..=PAGE_EVENTS_MAX).contains(&limit) => limit,
             Some(_) => return Err(invalid("limit", format!("1 to {PAGE_EVENTS_MAX}"))),
         };
-        let after = query.after.map(|after| {
-            text::parse_event(&after).ok_or_else(|| invalid("after", "no event id".to_owned()))
-        });
+        let after = query
+            .after
+            .map(|after| text::parse_event(&after).ok_or_else(|| invalid("after", "no event id".to_owned())));
         let time = |field: &str, given: Option<String>| {
             let parsed = given.map(|given| {
-                text::parse_time(&given)
-                    .ok_or_else(|| Problem::field(field, "an RFC 3339 time since 1970"))
+                text::parse_time(&given).ok_or_else(|| Problem::field(field, "an RFC 3339 time since 1970"))
             });
             parsed.transpose()
         };
@@ -92,19 +85,16 @@ impl Filter {
                 .as_ref()
                 .is_some_and(|text| text.chars().count() > SEARCH_CHARS_MAX)
             {
-                return Err(invalid(
-                    field,
-                    format!("at most {SEARCH_CHARS_MAX} characters"),
-                ));
+                return Err(invalid(field, format!("at most {SEARCH_CHARS_MAX} characters")));
             }
         }
         let production = query.production.map(|id| {
             let id = text::parse_id(&id).map(ProductionId);
             id.ok_or_else(|| invalid("production", "no production id".to_owned()))
         });
-        let dates_of = query.dates_of.map(|id| {
-            text::parse_event(&id).ok_or_else(|| invalid("dates_of", "no event id".to_owned()))
-        });
+        let dates_of = query
+            .dates_of
+            .map(|id| text::parse_event(&id).ok_or_else(|| invalid("dates_of", "no event id".to_owned())));
         let by_start = match query.order.as_deref() {
             None | Some("id") => false,
             Some("start") => true,
@@ -133,11 +123,7 @@ impl Filter {
     /// Filters and sorts `records`. Returns the events of the requested page, and whether another page follows.
     pub fn page(&self, mut records: Vec<Arc<EventRecord>>) -> (Vec<Arc<EventRecord>>, bool) {
         let key = |record: &EventRecord| {
-            let at = if self.by_start {
-                time_of(record)
-            } else {
-                Timestamp(0)
-            };
+            let at = if self.by_start { time_of(record) } else { Timestamp(0) };
             (at, record.plan.event)
         };
         let after = self.after.map(|after| {
@@ -145,9 +131,7 @@ impl Filter {
             let known = records.iter().find(|record| record.plan.event == after);
             known.map_or((Timestamp(0), after), |record| key(record))
         });
-        records.retain(|record| {
-            after.is_none_or(|after| key(record) > after) && self.contains(record)
-        });
+        records.retain(|record| after.is_none_or(|after| key(record) > after) && self.contains(record));
         records.sort_by_key(|record| key(record));
         let has_more = records.len() > self.limit;
         records.truncate(self.limit);
@@ -174,9 +158,7 @@ impl Filter {
         let translated = translated.into_iter().flat_map(|it| &it.translations);
         let names = names.into_iter().chain(translated.map(|it| &it.text));
         self.from.is_none_or(|from| at.is_none_or(|at| at >= from))
-            && self
-                .until
-                .is_none_or(|until| at.is_none_or(|at| at < until))
+            && self.until.is_none_or(|until| at.is_none_or(|at| at < until))
             && self
                 .town
                 .as_ref()
@@ -185,9 +167,7 @@ impl Filter {
                 .organizer
                 .as_ref()
                 .is_none_or(|name| *name == organizer_name(record))
-            && self
-                .ends_from
-                .is_none_or(|from| end.is_none_or(|end| end >= from))
+            && self.ends_from.is_none_or(|from| end.is_none_or(|end| end >= from))
             && self.has_words(names)
     }
 

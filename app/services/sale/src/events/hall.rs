@@ -29,9 +29,8 @@ pub async fn export(
     id: &str,
     query: PlanQuery,
 ) -> Result<ExportedPlan, Problem> {
-    let format = Format::parse(query.format.as_deref().unwrap_or("usher")).ok_or_else(|| {
-        Problem::new(Code::QUERY_INVALID, "usher, pretix, csv or svg").at("format")
-    })?;
+    let format = Format::parse(query.format.as_deref().unwrap_or("usher"))
+        .ok_or_else(|| Problem::new(Code::QUERY_INVALID, "usher, pretix, csv or svg").at("format"))?;
     let loaded = hall(context, client, id).await?;
     let document = parse_document(id)?;
     let stored = context.load_document(document).await?;
@@ -48,11 +47,7 @@ pub async fn export(
 }
 
 /// The JSON document of the shop's seat map, compressed.
-pub async fn gzipped_map(
-    context: &Context,
-    client: Option<AddressBlock>,
-    id: &str,
-) -> Result<Bytes, Problem> {
+pub async fn gzipped_map(context: &Context, client: Option<AddressBlock>, id: &str) -> Result<Bytes, Problem> {
     let loaded = hall(context, client, id).await?;
     match loaded.known_map() {
         Some(map) => Ok(map),

@@ -32,10 +32,8 @@ pub fn stated_refund(
         return Ok(None);
     };
     // Credit goes to the order's buyer. A customer who has left no email address at the counter could never spend it.
-    let is_lost = refund.credit.is_positive()
-        && is_by_office
-        && buyer != holder
-        && context.order_profile(buyer, id)?.is_none();
+    let is_lost =
+        refund.credit.is_positive() && is_by_office && buyer != holder && context.order_profile(buyer, id)?.is_none();
     Ok((!is_lost).then_some(refund))
 }
 
@@ -44,16 +42,10 @@ pub fn stated_refund(
 ///
 /// Tickets of a cancelled event cannot be returned either, because a return could cost the buyer money. If the house keeps 10 % on returns,
 /// returning a ticket of €50 would refund €45, whereas the cancellation refunds all €50.
-pub fn have_returns_ended(
-    context: &Context,
-    record: &EventRecord,
-    order: OrderId,
-) -> Result<bool, Problem> {
+pub fn have_returns_ended(context: &Context, record: &EventRecord, order: OrderId) -> Result<bool, Problem> {
     let bought_at = context.read(order.home(), |ledger, _| {
         let order = ledger.order(order);
-        order.map_or(Vec::new(), |order| {
-            ledger.times_of_purchase(order).collect()
-        })
+        order.map_or(Vec::new(), |order| ledger.times_of_purchase(order).collect())
     })?;
     let now = context.backend.now();
     let is_cancelled = record.plan.rules.sale == Sale::Cancelled;

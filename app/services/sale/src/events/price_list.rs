@@ -44,11 +44,7 @@ impl PriceLists {
     ///
     /// # Errors
     /// This node has no replica of a shard.
-    pub(super) fn of(
-        &self,
-        context: &SaleContext,
-        record: &EventRecord,
-    ) -> Result<Option<PriceList>, Problem> {
+    pub(super) fn of(&self, context: &SaleContext, record: &EventRecord) -> Result<Option<PriceList>, Problem> {
         let now = context.backend.now();
         let by_section = if record.details.areas.is_empty() {
             Vec::new()
@@ -56,8 +52,7 @@ impl PriceLists {
             counts_by_section(context, record)?
         };
         let all = (0..).map(SectionNo).take(record.plan.sections.len());
-        let public =
-            Vec::from_iter(all.filter(|it| has_public_price(record, *it, &by_section, now)));
+        let public = Vec::from_iter(all.filter(|it| has_public_price(record, *it, &by_section, now)));
         let key = (record.plan.event, record.plan.version, public.clone());
         let calculate = || Places::of(context, record).map(|places| price_list(&places, &public));
         Ok(self.0.get(key, now, calculate).ok().flatten())
@@ -81,8 +76,7 @@ fn price_list(places: &Places, sections: &[SectionNo]) -> Option<PriceList> {
             zone: places.zone(section),
             names: Vec::new(),
             unnamed: 0,
-            translations: (plan.area.as_ref())
-                .and_then(|_| Translations::of_text(&record.details.translations, name)),
+            translations: (plan.area.as_ref()).and_then(|_| Translations::of_text(&record.details.translations, name)),
             price: plan.price.0,
         });
         shown.price = shown.price.min(plan.price.0);

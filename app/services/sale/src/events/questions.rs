@@ -49,20 +49,14 @@ pub fn is_asked(record: &EventRecord, question: &catalogue::Question, kind: Tick
 
 /// Extras have no ticket type, so a question's types do not exclude them.
 fn is_for_type(record: &EventRecord, question: &catalogue::Question, kind: TicketKind) -> bool {
-    let own = record
-        .details
-        .ticket_types
-        .get(usize::from(kind.ticket_type));
+    let own = record.details.ticket_types.get(usize::from(kind.ticket_type));
     question.ticket_types.is_empty()
         || record.plan.is_extra(kind.section)
         || own.is_some_and(|it| question.ticket_types.contains(&it.name))
 }
 
 /// The questions for a ticket.
-pub fn ticket_questions(
-    record: &EventRecord,
-    kind: TicketKind,
-) -> impl Iterator<Item = &catalogue::Question> {
+pub fn ticket_questions(record: &EventRecord, kind: TicketKind) -> impl Iterator<Item = &catalogue::Question> {
     let all = record.details.ticket_questions();
     all.filter(move |it| is_asked(record, it, kind))
 }

@@ -50,37 +50,26 @@ impl KnownStates {
         let mut states = Vec::new();
         let push = |status| states.push(letter(status, is_kept) as u8);
         section.states().for_each(push);
-        let states: Arc<str> = String::from_utf8(states)
-            .expect("the letters are ASCII")
-            .into();
+        let states: Arc<str> = String::from_utf8(states).expect("the letters are ASCII").into();
         self.0.insert(number, (version, states.clone()));
         states
     }
 }
 
 /// Looks up the section to which a request limits the seat map; `None` if the request names none and wants all sections.
-pub fn find_section(
-    record: &EventRecord,
-    name: Option<&str>,
-) -> Result<Option<SectionNo>, Problem> {
+pub fn find_section(record: &EventRecord, name: Option<&str>) -> Result<Option<SectionNo>, Problem> {
     let unknown = || Problem::new(Code::SECTION_UNKNOWN, "no such section").at("section");
-    name.map(|name| record.section_no(name).ok_or_else(unknown))
-        .transpose()
+    name.map(|name| record.section_no(name).ok_or_else(unknown)).transpose()
 }
 
 /// Looks up the sections to which a request limits a stream; `None` if it wants all sections.
-pub fn find_sections(
-    record: &EventRecord,
-    query: &SeatQuery,
-) -> Result<Option<BTreeSet<SectionNo>>, Problem> {
+pub fn find_sections(record: &EventRecord, query: &SeatQuery) -> Result<Option<BTreeSet<SectionNo>>, Problem> {
     let Some(list) = &query.sections else {
         let only = find_section(record, query.section.as_deref())?;
         return Ok(only.map(|section| BTreeSet::from([section])));
     };
     let invalid = || {
-        let detail = format!(
-            "expected a JSON array of 1 to {STREAM_SECTIONS_MAX} names, and no `section` beside it"
-        );
+        let detail = format!("expected a JSON array of 1 to {STREAM_SECTIONS_MAX} names, and no `section` beside it");
         Problem::new(Code::QUERY_INVALID, detail).at("sections")
     };
     // Not separated by commas, because a name can contain one.
@@ -95,11 +84,7 @@ pub fn find_sections(
 }
 
 /// If `consistency` asks for a linearizable read, waits until the event's replicas have caught up.
-pub async fn catch_up(
-    context: &SaleContext,
-    record: &EventRecord,
-    consistency: Option<&str>,
-) -> Result<(), Problem> {
+pub async fn catch_up(context: &SaleContext, record: &EventRecord, consistency: Option<&str>) -> Result<(), Problem> {
     if linearizable(consistency)? {
         let deadline = context.config.limits.deadline;
         for shard in shards(record) {
@@ -182,16 +167,9 @@ fn for_each_section(
             }
         })?;
     }
-    let wanted = if only.is_some() {
-        1
-    } else {
-        record.plan.sections.len()
-    };
+    let wanted = if only.is_some() { 1 } else { record.plan.sections.len() };
     if visited < wanted {
-        return Err(Problem::new(
-            Code::NOT_READY,
-            "the event is being installed",
-        ));
+        return Err(Problem::new(Code::NOT_READY, "the event is being installed"));
     }
     Ok(())
 }
@@ -212,22 +190,13 @@ pub fn read(
         revision += section.revision();
         index = index.max(freshness.index);
         age_ms = age_ms.max(freshness.age_ms);
-        sections.push(SectionCopy::of(
-            seats,
-            section,
-            is_kept(record, section),
-            known,
-        ));
+        sections.push(SectionCopy::of(seats, section, is_kept(record, section), known));
     })?;
     let age_ms = age_bound(age_ms);
     sections.sort_by_key(|section| section.number);
-    let sections: Vec<Value> = sections
-        .into_iter()
-        .map(|section| section.encode(record))
-        .collect();
+    let sections: Vec<Value> = sections.into_iter().map(|section| section.encode(record)).collect();
     let event_id = text::id(record.plan.event.0);
-    let mut document =
-        json!({"event_id": event_id, "revision": revision, "index": index, "age_ms": age_ms});
+    let mut document = json!({"event_id": event_id, "revision": revision, "index": index, "age_ms": age_ms});
     // `json!` would copy them.
     document["sections"] = sections.into();
     Ok(SeatMap {
@@ -264,10 +233,7 @@ impl SectionCopy {
     fn encode(self, record: &EventRecord) -> Value {
         let name = record.section_name(self.number);
         let mut section = match self.shape {
-            Shape::Seated {
-                rows,
-                seats_per_row,
-            } => json!({
+            Shape::Seated { rows, seats_per_row } => json!({
                 "name": name, "kind": "seated", "revision": self.revision,
                 "rows": rows, "seats_per_row": seats_per_row, "states": &*self.states,
             }),

@@ -6,8 +6,7 @@ use std::sync::Arc;
 use api_types::events::CountsView;
 use api_types::problem::Problem;
 use api_types::tours::{
-    Access, BallotTerms, MemberCheck, NightCount, NightView, PhaseState, PhaseView, PriceList,
-    TourView,
+    Access, BallotTerms, MemberCheck, NightCount, NightView, PhaseState, PhaseView, PriceList, TourView,
 };
 use base::Context;
 use base::auth::{Rights, Task};
@@ -37,17 +36,12 @@ impl Members {
     /// Reads all nights and sale phases of the tour to which the event `record` belongs.
     pub fn of(context: &Context, record: &EventRecord) -> Self {
         let tour = record.plan.tour_id();
-        let (mut phases, mut nights): (Vec<_>, Vec<_>) =
-            read_catalogue(&*context.live().backend, |it| {
-                it.tour(tour).cloned().partition(|it| it.plan.is_phase())
-            });
+        let (mut phases, mut nights): (Vec<_>, Vec<_>) = read_catalogue(&*context.live().backend, |it| {
+            it.tour(tour).cloned().partition(|it| it.plan.is_phase())
+        });
         nights.sort_by_key(|it| (it.details.starts_at, it.created_at));
         phases.sort_by_key(|it| (it.plan.rules.opens_at, it.created_at));
-        Self {
-            tour,
-            nights,
-            phases,
-        }
+        Self { tour, nights, phases }
     }
 
     /// The `tour_id` in answers to staff: the id of the first night, or without access to that night the public one. `record` is any
@@ -74,15 +68,13 @@ impl Members {
         let (context, now) = (context.live(), context.backend.now());
         let (mut nights, mut on_sale) = (Vec::new(), Vec::new());
         // As in the waiting rooms of the phases, paused nights count if no other night sells.
-        let is_running =
-            |it: &&Arc<EventRecord>| !it.plan.rules.sale.is_over() && !is_over(it, now);
+        let is_running = |it: &&Arc<EventRecord>| !it.plan.rules.sale.is_over() && !is_over(it, now);
         let mut running = self.nights.iter().filter(is_running);
         let are_all_paused = running.all(|it| it.plan.rules.sale == Sale::Paused);
         for night in &self.nights {
             let sections = counts_by_section(&context, night)?;
             nights.push(night_view(night, &sections, now));
-            let is_selling =
-                is_running(&night) && (are_all_paused || night.plan.rules.sale != Sale::Paused);
+            let is_selling = is_running(&night) && (are_all_paused || night.plan.rules.sale != Sale::Paused);
             on_sale.push((night, if is_selling { sections } else { Vec::new() }));
         }
         let phases = self.terms().map(|(record, phase)| {
@@ -196,12 +188,7 @@ fn check_view(check: catalogue::MemberCheck) -> MemberCheck {
     }
 }
 
-fn phase_view(
-    record: &EventRecord,
-    phase: &Phase,
-    available: Vec<NightCount>,
-    now: Timestamp,
-) -> PhaseView {
+fn phase_view(record: &EventRecord, phase: &Phase, available: Vec<NightCount>, now: Timestamp) -> PhaseView {
     let rules = &record.plan.rules;
     PhaseView {
         phase_id: text::id(record.plan.event.0),
@@ -211,12 +198,7 @@ fn phase_view(
         ends_at: time_unless_never(phase.ends_at),
         state: phase_state(rules, now),
         access: access_of(record),
-        member_checks: record
-            .details
-            .member_checks()
-            .into_iter()
-            .map(check_view)
-            .collect(),
+        member_checks: record.details.member_checks().into_iter().map(check_view).collect(),
         ballot: phase.ballot.map(|ballot| BallotTerms {
             closes_at: text::time(ballot.closes_at),
             winners: ballot.winners,

@@ -38,9 +38,7 @@ pub(super) fn confirmation(context: &Context, words: &Words<'_>) -> Result<Messa
     );
     // The table of prices names no seats.
     let legs = words.order.held_legs();
-    let has_seats = legs
-        .iter()
-        .any(|it| matches!(it.seats, LegSeats::Numbered(_)));
+    let has_seats = legs.iter().any(|it| matches!(it.seats, LegSeats::Numbered(_)));
     let seats = has_seats.then(|| Block::Text(words.seats()));
     let closing = seats.into_iter().chain([amount_due(words)]).collect();
     let mut email = letter::notice(context, words, opening, closing);
@@ -79,11 +77,7 @@ pub fn payment_notice(
     with_details(context, words, email)
 }
 
-pub(super) fn with_details(
-    context: &Context,
-    words: &Words<'_>,
-    mut email: Email,
-) -> Result<Message, Problem> {
+pub(super) fn with_details(context: &Context, words: &Words<'_>, mut email: Email) -> Result<Message, Problem> {
     let Some(instructions) = instructions(context, words)? else {
         return Ok(addressed(context, words, &email, Vec::new()));
     };
@@ -105,9 +99,7 @@ fn instructions(context: &Context, words: &Words<'_>) -> Result<Option<Instructi
     let total = ReservationTexts::of(language).total;
     rows.push([total.to_owned(), words.amount(words.order.amount())]);
     rows.push([t.reference.to_owned(), bank::grouped(&view.reference)]);
-    let lines = rows
-        .iter()
-        .map(|[label, value]| words.labelled(label, value));
+    let lines = rows.iter().map(|[label, value]| words.labelled(label, value));
     let picture = view.qr_text.as_deref().map(code_png).transpose();
     let picture = picture.map_err(|why| Problem::new(Code::INTERNAL, why))?;
     let panel = Block::Panel {

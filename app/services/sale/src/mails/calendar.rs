@@ -19,11 +19,7 @@ use crate::tickets::words::Words;
 ///
 /// # Errors
 /// A shard cannot be read.
-pub fn calendar_file(
-    context: &Context,
-    words: &Words<'_>,
-    tickets: &[Page],
-) -> Result<Option<String>, Problem> {
+pub fn calendar_file(context: &Context, words: &Words<'_>, tickets: &[Page]) -> Result<Option<String>, Problem> {
     let (t, days) = (words.texts(), held_schedule(context, words)?);
     let mut description: Vec<String> = words.doors().into_iter().collect();
     description.extend(days.lines(words.profile.language));

@@ -44,19 +44,13 @@ pub(super) fn blocks(words: &Words<'_>, pages: &[Page], cards: Vec<Card>) -> Vec
 
 fn block(number: usize, page: &Page, card: Card) -> Block {
     // The hint's second line is the code to type, or else the URL to which the email's button leads.
-    let (hint, typed_code) = page
-        .hint
-        .rsplit_once('\n')
-        .unwrap_or((page.hint.as_str(), ""));
+    let (hint, typed_code) = page.hint.rsplit_once('\n').unwrap_or((page.hint.as_str(), ""));
     let position = (!card.is_extra).then_some(card.position);
     Block::Ticket(Box::new(Ticket {
         title: page.label.replace('\u{a0}', " "),
         holder: card.holder.unwrap_or_default(),
         ticket_type: card.ticket_type.unwrap_or_default(),
-        lines: [card.facts.join(" · ")]
-            .into_iter()
-            .chain(position)
-            .collect(),
+        lines: [card.facts.join(" · ")].into_iter().chain(position).collect(),
         colours: (!card.is_extra).then_some(page.colours),
         code: (!page.code.is_empty()).then(|| QrCode {
             content_id: format!("ticket-{number}"),

@@ -28,25 +28,17 @@ pub fn list(context: &Context, others: Vec<Message>) -> MailList {
         match Queued::open(secrets, &mail.content)? {
             Queued::Message(message) => Some(*message),
             Queued::Text(text) => Some(with_letterhead(context, *text)),
-            Queued::Tickets { order, reason } => {
-                holder_message(context, order, mail.person, reason).ok()
-            }
+            Queued::Tickets { order, reason } => holder_message(context, order, mail.person, reason).ok(),
         }
     });
     let mails = mails.chain(others);
     let view = |message: Message| MailView {
-        files: message
-            .attachments
-            .into_iter()
-            .map(|file| file.name)
-            .collect(),
+        files: message.attachments.into_iter().map(|file| file.name).collect(),
         to: message.to,
         subject: message.subject,
         text: message.text,
         html: message.html,
     };
     let mails = mails.map(view);
-    MailList {
-        mails: mails.collect(),
-    }
+    MailList { mails: mails.collect() }
 }

@@ -41,9 +41,7 @@ pub async fn tickets(
     }
     let (mut further, mut houses) = (Vec::new(), Vec::new());
     for other in others {
-        let read = |context: &Context, words: &Words<'_>| {
-            Ok((words.places.record().organizer, pages(context, words)?))
-        };
+        let read = |context: &Context, words: &Words<'_>| Ok((words.places.record().organizer, pages(context, words)?));
         let (house, tickets) = file(context, caller, other, is_paid, read).await?;
         houses.push(house);
         further.extend(tickets);
@@ -74,9 +72,7 @@ pub async fn calendar(context: &Context, caller: &Caller, id: &str) -> Result<St
         };
         // A buyer who has transferred all tickets does not attend.
         let has_event = !tickets.is_empty() || words.is_cancelled();
-        has_event
-            .then(|| calendar_file(context, words, &tickets))
-            .transpose()
+        has_event.then(|| calendar_file(context, words, &tickets)).transpose()
     };
     let written = file(context, caller, id, has_entry, write).await?;
     let written = written.ok_or_else(no_tickets)?;

@@ -91,12 +91,9 @@ pub(super) fn with_words<T>(
     let never = |why: &str| NoMessage::Never(why.to_owned());
     let recipient = recipient_of(context, holder, order.id);
     // Decryption fails if this node has another `secret` than the other nodes.
-    let profile =
-        recipient.map_err(|_| NoMessage::NotNow("the profile cannot be read".to_owned()))?;
+    let profile = recipient.map_err(|_| NoMessage::NotNow("the profile cannot be read".to_owned()))?;
     let profile = profile.ok_or_else(|| never("the recipient has no address"))?;
-    let record = context
-        .event(order.event)
-        .map_err(|_| never("the event was deleted"))?;
+    let record = context.event(order.event).map_err(|_| never("the event was deleted"))?;
     let not_loaded = |_| NoMessage::NotNow("the hall plan is not loaded".to_owned());
     let for_buyer = holder == order.buyer;
     let words = Words {
@@ -133,20 +130,12 @@ impl OrderMails {
         self.context.read(self.shard, due)
     }
 
-    fn due_in_turns(
-        &self,
-        max: usize,
-        is_wanted: &dyn Fn(&MailId) -> bool,
-    ) -> Result<DueMails<MailId>, Problem> {
+    fn due_in_turns(&self, max: usize, is_wanted: &dyn Fn(&MailId) -> bool) -> Result<DueMails<MailId>, Problem> {
         let context = &self.context;
         let (events, waiting, applied) = context.read(self.shard, |ledger, freshness| {
             // The worker also asks while it is busy, after every entry.
             let events = ledger.events_with_mails_due().take_while(|_| max > 0);
-            (
-                Vec::from_iter(events),
-                ledger.mails_due_count(),
-                freshness.index,
-            )
+            (Vec::from_iter(events), ledger.mails_due_count(), freshness.index)
         })?;
         let known_notice = |event| Some(context.backend.event(event)?.plan.rules.notice);
         let houses = context.by_house(events.into_iter().map(|it| (it, (it, known_notice(it)))));
@@ -154,9 +143,7 @@ impl OrderMails {
             // The shard can learn of a change before this node's catalogue has the new date.
             let is_known = |(event, known): &&(EventId, Option<u32>)| {
                 let notice = ledger.event(*event).map(|event| event.plan.rules.notice);
-                notice
-                    .zip(*known)
-                    .is_none_or(|(notice, known)| known >= notice)
+                notice.zip(*known).is_none_or(|(notice, known)| known >= notice)
             };
             let queues = houses.iter().map(|events| {
                 // Repeated requests to resend an email must not delay the first emails of other buyers.
@@ -170,11 +157,7 @@ impl OrderMails {
             });
             take_turns(&*context.backend, queues).take(max).collect()
         })?;
-        Ok(DueMails {
-            ids,
-            waiting,
-            applied,
-        })
+        Ok(DueMails { ids, waiting, applied })
     }
 
     /// Writes up to `max` emails that are due in this shard. Each email to a buyer is followed by the emails to the other holders of that
@@ -197,8 +180,7 @@ impl OrderMails {
     }
 
     fn order(&self, id: OrderId) -> Result<Option<Order>, Problem> {
-        self.context
-            .read(self.shard, |ledger, _| ledger.order(id).cloned())
+        self.context.read(self.shard, |ledger, _| ledger.order(id).cloned())
     }
 
     /// Puts the mails to the other holders of an order's tickets into the outbox.
@@ -334,10 +316,7 @@ impl MailSource for OrderMails {
         let content = || {
             // Without a replica the mail cannot be written either.
             let order = self.order(*order).ok()??;
-            with_words(&self.context, &order, order.buyer, |words| {
-                words.content_hash()
-            })
-            .ok()
+            with_words(&self.context, &order, order.buyer, |words| words.content_hash()).ok()
         };
         let named = |reason: &str| {
             let content = content().unwrap_or_default();

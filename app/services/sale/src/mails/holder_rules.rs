@@ -34,8 +34,7 @@ pub fn text(context: &Context, words: &Words<'_>) -> Result<String, Problem> {
     };
     // A customer without an email address cannot sign in.
     let is_offline = order.is_by_office() && words.profile.email.is_empty();
-    let is_refunded =
-        |terms: &ReturnTerms| order.amount().is_positive() && terms.kept_share < WHOLE;
+    let is_refunded = |terms: &ReturnTerms| order.amount().is_positive() && terms.kept_share < WHOLE;
 
     let mut sentences = Vec::new();
     match (can_transfer, is_offline) {
@@ -69,11 +68,8 @@ pub fn text(context: &Context, words: &Words<'_>) -> Result<String, Problem> {
     let before_doors = details.starts_at.map(|_| end_of_resale(details, now));
     let resale_end = before_doors.into_iter().chain(rules_end).min();
     // Received tickets cannot be resold.
-    let can_resell =
-        words.holder == words.order.buyer && !is_offline && resale_end.is_none_or(|end| now < end);
-    let has_provider = !context
-        .accounts
-        .lacks_provider(words.places.record().organizer);
+    let can_resell = words.holder == words.order.buyer && !is_offline && resale_end.is_none_or(|end| now < end);
+    let has_provider = !context.accounts.lacks_provider(words.places.record().organizer);
     let (plan, legs) = (&words.places.record().plan, order.held_legs());
     let mut areas = legs.iter().map(|leg| plan.area(leg.section));
     let can_resell = can_resell && areas.any(|area| area.is_none_or(|it| it.allows_resale()));

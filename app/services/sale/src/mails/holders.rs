@@ -44,9 +44,7 @@ fn ticket_at(order: &Order, place: u8) -> Option<TicketId> {
 pub fn holder_at(context: &Context, order: &Order, place: u8) -> Result<Option<BuyerId>, Problem> {
     let seat = order.seat_at(place);
     let valid = seat.filter(|(leg, at)| !order.returned_seats(*leg).contains(*at));
-    valid
-        .map(|_| last_holder(context, order, place))
-        .transpose()
+    valid.map(|_| last_holder(context, order, place)).transpose()
 }
 
 /// The last holder of the ticket at position `place` of an order, even if the ticket is void.
@@ -124,10 +122,7 @@ impl HolderNews {
             Self::Changed(change) => passed_on::message(context, order.id, holder, *change),
             Self::Lost(places) => with_words(context, order, holder, |words| {
                 // Only the buyer can open the order's page, so the email has no link to it.
-                let words = Words {
-                    page: None,
-                    ..*words
-                };
+                let words = Words { page: None, ..*words };
                 lost(context, &words, places, reason).map_err(not_now)
             })?,
         }
@@ -152,12 +147,7 @@ impl HolderNews {
     }
 }
 
-fn lost(
-    context: &Context,
-    words: &Words<'_>,
-    places: &[u8],
-    reason: MailReason,
-) -> Result<Message, Problem> {
+fn lost(context: &Context, words: &Words<'_>, places: &[u8], reason: MailReason) -> Result<Message, Problem> {
     if words.is_cancelled() {
         // This email includes the calendar entry that cancels the holder's earlier one.
         return order_mail::message(context, words, reason);

@@ -41,9 +41,7 @@ impl LatestReturn {
     pub fn of(order: &Order) -> Self {
         let void = order.void_places();
         // Refunds correct the invoice. Free tickets have no correction, and so no time.
-        let mut corrections = order
-            .invoice()
-            .map_or(Vec::new(), |invoice| invoice.corrections);
+        let mut corrections = order.invoice().map_or(Vec::new(), |invoice| invoice.corrections);
         corrections.retain(|it| !it.exact.is_some_and(|it| it.is_reversal));
         corrections.retain(|it| it.seats.is_empty() || it.seats.overlaps(void));
         let latest_s = corrections.iter().map(|it| it.issued.at_s).max();
@@ -80,14 +78,13 @@ impl LatestReturn {
                 .sum(|flow| flow.kind == Payout && flow.credit == Account::Exchanges)
                 .min(office);
         let exchanged = totals.money().exchanged.signed();
-        let online =
-            totals.net(Refund) + totals.net(ProviderRefund) - totals.net(Debt) - office - exchanged;
+        let online = totals.net(Refund) + totals.net(ProviderRefund) - totals.net(Debt) - office - exchanged;
         LatestRefund {
             online: unsigned(online),
             office: unsigned(office),
-            replaces_credit: postings.iter().any(|it| {
-                it.kind == CreditGranted && it.is_reversal && request != 0 && it.request == request
-            }),
+            replaces_credit: postings
+                .iter()
+                .any(|it| it.kind == CreditGranted && it.is_reversal && request != 0 && it.request == request),
         }
     }
 }

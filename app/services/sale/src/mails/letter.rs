@@ -38,11 +38,7 @@ impl Opening {
 }
 
 /// The email about a paid order, and one page for each valid ticket that it contains.
-pub fn about_order(
-    context: &Context,
-    words: &Words<'_>,
-    reason: MailReason,
-) -> Result<(Email, Vec<Page>), Problem> {
+pub fn about_order(context: &Context, words: &Words<'_>, reason: MailReason) -> Result<(Email, Vec<Page>), Problem> {
     let (t, h) = (words.texts(), HeadlineTexts::of(words.profile.language));
     let record = words.places.record();
     let days = held_schedule(context, words)?;
@@ -77,9 +73,7 @@ pub fn about_order(
     let opening = match reason {
         _ if words.is_cancelled() => money.cancelled(),
         _ if !is_paid => money.returned(reason),
-        MailReason::Tickets | MailReason::Again | MailReason::BankTransfer
-            if has_only_donations =>
-        {
+        MailReason::Tickets | MailReason::Again | MailReason::BankTransfer if has_only_donations => {
             let subject = fill(t.later_subject, &[&name]);
             Opening::new(subject, h.confirmed, t.donation_thanks.to_owned())
         }
@@ -88,13 +82,11 @@ pub fn about_order(
             h.transferred,
             t.all_passed_on.to_owned(),
         ),
-        MailReason::Tickets | MailReason::Again if has_transferred(context, words)? => {
-            Opening::new(
-                subject(t.remaining_subject),
-                cards::headline(words, &cards),
-                t.some_passed_on.to_owned(),
-            )
-        }
+        MailReason::Tickets | MailReason::Again if has_transferred(context, words)? => Opening::new(
+            subject(t.remaining_subject),
+            cards::headline(words, &cards),
+            t.some_passed_on.to_owned(),
+        ),
         MailReason::Tickets | MailReason::Again | MailReason::BankTransfer => Opening::new(
             subject(t.tickets_subject),
             cards::headline(words, &cards),
@@ -170,15 +162,10 @@ fn without_tickets(
             h.changed,
             words.with_reason(t.changed_later),
         ),
-        MailReason::Move => Opening::new(
-            fill(t.change_subject, &[name]),
-            h.changed,
-            t.changed_later.to_owned(),
-        ),
-        MailReason::Refund
-        | MailReason::Resold
-        | MailReason::RefundAndChange
-        | MailReason::RefundAndMove => money.returned(reason),
+        MailReason::Move => Opening::new(fill(t.change_subject, &[name]), h.changed, t.changed_later.to_owned()),
+        MailReason::Refund | MailReason::Resold | MailReason::RefundAndChange | MailReason::RefundAndMove => {
+            money.returned(reason)
+        }
     };
     let later = match delayed_by_review(context, words.order.id, words.places.record()) {
         Some(_) => t.later,
@@ -200,12 +187,7 @@ fn without_tickets(
 }
 
 /// An email that informs the buyer about an order, without its tickets. `closing` follows the event.
-pub fn notice(
-    context: &Context,
-    words: &Words<'_>,
-    opening: Opening,
-    closing: Vec<Block>,
-) -> Email {
+pub fn notice(context: &Context, words: &Words<'_>, opening: Opening, closing: Vec<Block>) -> Email {
     let mut details = vec![present_event(words, &words.schedule())];
     details.extend(closing);
     framed(context, words, opening, details)
@@ -229,17 +211,10 @@ pub fn change_before_payment(context: &Context, words: &Words<'_>) -> Email {
 }
 
 /// Assembles an email about an order. Adds the button to the order's page, the link to its receipts, and the footer.
-fn framed(
-    context: &Context,
-    words: &Words<'_>,
-    opening: Opening,
-    mut details: Vec<Block>,
-) -> Email {
+fn framed(context: &Context, words: &Words<'_>, opening: Opening, mut details: Vec<Block>) -> Email {
     let t = words.texts();
     // Extras follow their heading.
-    let mut admissions = details
-        .iter()
-        .take_while(|it| !matches!(it, Block::Heading { .. }));
+    let mut admissions = details.iter().take_while(|it| !matches!(it, Block::Heading { .. }));
     let introduction = if admissions.any(|it| matches!(it, Block::Ticket(_))) {
         t.your_tickets
     } else {

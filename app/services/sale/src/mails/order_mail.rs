@@ -20,11 +20,7 @@ use crate::tickets::words::Words;
 ///
 /// # Errors
 /// A shard cannot be read, or the file could not be written.
-pub fn tickets_pdf(
-    context: &Context,
-    words: &Words<'_>,
-    further: Vec<Page>,
-) -> Result<Option<Vec<u8>>, Problem> {
+pub fn tickets_pdf(context: &Context, words: &Words<'_>, further: Vec<Page>) -> Result<Option<Vec<u8>>, Problem> {
     let (mut pages, is_combined) = (pages(context, words)?, !further.is_empty());
     pages.extend(further);
     if pages.is_empty() {
@@ -58,11 +54,7 @@ fn document<'a>(context: &Context, words: &Words<'_>, pages: Vec<Page>) -> Docum
 ///
 /// # Errors
 /// A shard cannot be read, or a file could not be written.
-pub fn message(
-    context: &Context,
-    words: &Words<'_>,
-    reason: MailReason,
-) -> Result<Message, Problem> {
+pub fn message(context: &Context, words: &Words<'_>, reason: MailReason) -> Result<Message, Problem> {
     if reason == MailReason::Change && !words.order.was_paid() {
         let email = letter::change_before_payment(context, words);
         return bank_transfer::with_details(context, words, email);
@@ -108,22 +100,12 @@ fn has_lost_all(context: &Context, words: &Words<'_>, reason: MailReason) -> Res
 }
 
 /// Writes a short email about an order. The email contains no tickets and has no attachments.
-pub fn notice(
-    context: &Context,
-    words: &Words<'_>,
-    opening: Opening,
-    closing: Vec<Block>,
-) -> Message {
+pub fn notice(context: &Context, words: &Words<'_>, opening: Opening, closing: Vec<Block>) -> Message {
     let email = letter::notice(context, words, opening, closing);
     addressed(context, words, &email, Vec::new())
 }
 
-pub(super) fn addressed(
-    context: &Context,
-    words: &Words<'_>,
-    email: &Email,
-    attachments: Vec<Attachment>,
-) -> Message {
+pub(super) fn addressed(context: &Context, words: &Words<'_>, email: &Email, attachments: Vec<Attachment>) -> Message {
     let letterhead = Letterhead::of_event(context, words.places.record(), words.profile.language);
     let letterhead = letterhead.for_test_order(words.is_test());
     Message {

@@ -17,13 +17,7 @@ use crate::email::Email;
 pub(super) const TICKETS_MS: u64 = 14 * 86_400_000;
 
 /// Encrypts an email about an event to the address `to` for the outbox. It gets its [`Letterhead`] when it is sent.
-pub fn seal_email(
-    context: &Context,
-    record: &EventRecord,
-    language: Language,
-    to: String,
-    email: &Email,
-) -> Bytes {
+pub fn seal_email(context: &Context, record: &EventRecord, language: Language, to: String, email: &Email) -> Bytes {
     // This message is sent as it is if the event is gone by then.
     let brand = Brand::of_house(context, HouseId(record.organizer));
     let message = Message {
@@ -70,21 +64,12 @@ pub async fn queue_mail(
     if !context.config.shop.sends_mail {
         return Ok(());
     }
-    let command = PeopleCommand::SendMail {
-        person,
-        mail,
-        until,
-    };
+    let command = PeopleCommand::SendMail { person, mail, until };
     context.store_for(event, None, command).await.map(drop)
 }
 
 /// Queues an email with the tickets of an order that were transferred to a person.
-pub async fn queue_tickets(
-    context: &Context,
-    event: EventId,
-    holder: BuyerId,
-    order: OrderId,
-) -> Result<(), Problem> {
+pub async fn queue_tickets(context: &Context, event: EventId, holder: BuyerId, order: OrderId) -> Result<(), Problem> {
     let mail = Queued::seal_tickets(order, &context.config.people, context.random_bytes());
     let until = context.mail_expiry(TICKETS_MS).await?;
     queue_mail(context, event, holder, mail, until).await

@@ -63,11 +63,7 @@ impl Words<'_> {
                     None => seat,
                 }
             });
-            let names = if holder == self.holder {
-                &mut own
-            } else {
-                &mut others
-            };
+            let names = if holder == self.holder { &mut own } else { &mut others };
             names.push(format!("{from} → {to}"));
         }
         Ok([own, others].map(|names| list(&names)))

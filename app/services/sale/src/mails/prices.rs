@@ -12,9 +12,7 @@ use crate::tickets::words::Words;
 /// The items of an unpaid order, and the amount that is due.
 pub fn amount_due(words: &Words<'_>) -> Block {
     let rows = rows(words, unpaid::lines(words), words.total_label());
-    let lines = rows
-        .iter()
-        .map(|[name, amount]| words.labelled(name, amount));
+    let lines = rows.iter().map(|[name, amount]| words.labelled(name, amount));
     Block::Prices {
         plain: Vec::from_iter(lines).join("\n"),
         rows,
@@ -34,10 +32,7 @@ pub(super) fn amount_paid(words: &Words<'_>, money: &MailMoney<'_>) -> Vec<Block
         return vec![Block::Text(plain)];
     }
     let (rows, note) = (rows(words, lines, t.paid_total), String::new());
-    vec![
-        Block::Heading { title, note },
-        Block::Prices { rows, plain },
-    ]
+    vec![Block::Heading { title, note }, Block::Prices { rows, plain }]
 }
 
 fn rows(words: &Words<'_>, lines: Vec<(String, Money)>, total: &str) -> Vec<[String; 2]> {

@@ -37,9 +37,7 @@ impl<'a> MailMoney<'a> {
                 money.owed = Money::ZERO;
             }
             // After an exchange, only the link shows that a debt comes from a refund that has failed.
-            let cancelled = order
-                .exchanged_from()
-                .map_or(Money::ZERO, |it| it.loss.cancelled);
+            let cancelled = order.exchanged_from().map_or(Money::ZERO, |it| it.loss.cancelled);
             money.stuck += cancelled.min(money.owed);
             (money, returned.refund(&ledger.postings(order)))
         })?;
@@ -112,11 +110,7 @@ impl<'a> MailMoney<'a> {
             Some(self.refund())
         };
         let not_valid = (!words.is_donation()).then(|| t.not_valid.to_owned());
-        let opening = paragraph([
-            Some(words.with_cancel_reason(t.event_cancelled)),
-            not_valid,
-            money,
-        ]);
+        let opening = paragraph([Some(words.with_cancel_reason(t.event_cancelled)), not_valid, money]);
         let headline = self.headlines().cancelled;
         Opening::new(self.subject(t.cancelled_subject), headline, opening)
     }
@@ -157,10 +151,7 @@ impl<'a> MailMoney<'a> {
         let (stuck, owed) = (self.notice.stuck(), self.notice.owed());
         let failure = match &stuck {
             Some(_) => Some((t.stuck_subject, h.stuck)),
-            None => self
-                .notice
-                .is_abandoned()
-                .then_some((t.owed_subject, h.owed)),
+            None => self.notice.is_abandoned().then_some((t.owed_subject, h.owed)),
         };
         // After a failed refund, a resent email drops its opening, which would promise the money once more.
         let text = (failure.is_none() || reason != MailReason::Again).then_some(opening.text);

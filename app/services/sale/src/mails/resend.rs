@@ -41,10 +41,7 @@ pub async fn resend_tickets(
     }
     let command = Command::SendTickets { order };
     let deadline = context.config.limits.deadline;
-    let committed = context
-        .backend
-        .propose(order.home(), command, deadline)
-        .await?;
+    let committed = context.backend.propose(order.home(), command, deadline).await?;
     committed.outcome.map_err(rejections::problem)?;
     Ok(answer)
 }

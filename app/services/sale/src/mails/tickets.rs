@@ -59,10 +59,7 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem>
 }
 
 /// The [`pages`], and the card of each.
-pub(super) fn pages_and_cards(
-    context: &Context,
-    words: &Words<'_>,
-) -> Result<(Vec<Page>, Vec<Card>), Problem> {
+pub(super) fn pages_and_cards(context: &Context, words: &Words<'_>) -> Result<(Vec<Page>, Vec<Card>), Problem> {
     let (places, order, t) = (words.places, words.order, words.texts());
     let record = places.record();
     let seller = context.seller(record);
@@ -203,11 +200,7 @@ pub fn held_sections(context: &Context, words: &Words<'_>) -> Result<Vec<Section
     }
     let held = held_tickets(context, order, words.holder)?;
     for leg in order.held_legs() {
-        if order
-            .leg_tickets(leg.leg.into())
-            .iter()
-            .any(|it| held.contains(it))
-        {
+        if order.leg_tickets(leg.leg.into()).iter().any(|it| held.contains(it)) {
             sections.push(leg.section);
         }
     }
@@ -271,12 +264,7 @@ impl WrittenPlace {
 }
 
 /// The map on a ticket: the hall, with the path from the entrance to the seat. `None` without a hall plan.
-fn drawing(
-    places: &Places<'_>,
-    section: SectionNo,
-    seat: Option<SeatNo>,
-    t: &OrderMailTexts,
-) -> Option<Drawing> {
+fn drawing(places: &Places<'_>, section: SectionNo, seat: Option<SeatNo>, t: &OrderMailTexts) -> Option<Drawing> {
     let hall = places.hall()?;
     let own = places.section(section)?;
     let chair = seat.and_then(|seat| places.chair(section, seat));
@@ -288,9 +276,7 @@ fn drawing(
     };
     let of_kind = |kind: MarkKind| {
         let marks = hall.marks.iter().filter(move |mark| mark.kind == kind);
-        marks
-            .map(|mark| &mark.outline)
-            .filter(|outline| outline.len() > 2)
+        marks.map(|mark| &mark.outline).filter(|outline| outline.len() > 2)
     };
     let seat = seat.and_then(|seat| seat_id(places.record(), section, seat));
     let way = seat.and_then(|seat| places.way(&seat));
@@ -311,11 +297,7 @@ fn drawing(
 }
 
 fn chairs(hall: &Hall, own: &Section) -> Vec<Point> {
-    let all: usize = hall
-        .sections
-        .iter()
-        .map(|section| section.chairs().count())
-        .sum();
+    let all: usize = hall.sections.iter().map(|section| section.chairs().count()).sum();
     let is_shown = |section: &&Section| all <= CHAIRS_MAX || section.block == own.block;
     let shown = hall.sections.iter().filter(is_shown);
     shown

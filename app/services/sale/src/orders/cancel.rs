@@ -13,20 +13,14 @@ use probes::planted;
 use super::find;
 
 /// Releases the seats of an unpaid order.
-pub async fn cancel(
-    context: &SaleContext,
-    caller: Caller,
-    id: &str,
-) -> Result<OrderStatusAnswer, Problem> {
+pub async fn cancel(context: &SaleContext, caller: Caller, id: &str) -> Result<OrderStatusAnswer, Problem> {
     let buyer = caller.require_buyer()?;
     let cancelled = OrderStatusAnswer {
         status: "cancelled".into(),
     };
     let order = find::parse(id)?;
     let home = find::home(context, order).await?;
-    let open = context
-        .backend
-        .look_up(home, Lookup::OpenOrder { order, buyer });
+    let open = context.backend.look_up(home, Lookup::OpenOrder { order, buyer });
     if open.await?.is_none() {
         let core = context.core()?;
         match Box::pin(find::find_own(&core, id, buyer)).await?.phase() {

@@ -22,12 +22,7 @@ pub struct Party {
 
 impl Party {
     /// Adds one ticket to the counts of wheelchair spaces, companion tickets and other tickets. `seat` is `None` in a standing section.
-    pub fn add(
-        &mut self,
-        record: &EventRecord,
-        (section, seat): (SectionNo, Option<SeatNo>),
-        ticket_type: u8,
-    ) {
+    pub fn add(&mut self, record: &EventRecord, (section, seat): (SectionNo, Option<SeatNo>), ticket_type: u8) {
         let layout = record.plan.section(section).map(|section| &section.layout);
         if let (Some(Layout::Seated(grid)), Some(seat)) = (layout, seat) {
             self.wheelchairs += usize::from(grid.accessible.binary_search(&seat).is_ok());
@@ -43,8 +38,7 @@ impl Party {
     /// The number of companion tickets for which the order has no wheelchair user. Each wheelchair user is counted as one wheelchair space
     /// together with one ticket that is not a companion ticket.
     pub fn unaccompanied(&self) -> usize {
-        self.companions
-            .saturating_sub(self.wheelchairs.min(self.others))
+        self.companions.saturating_sub(self.wheelchairs.min(self.others))
     }
 }
 
@@ -56,12 +50,7 @@ pub fn check_leaving(
     order: OrderId,
     leaving: &[TicketId],
 ) -> Result<(), Problem> {
-    if !record
-        .details
-        .ticket_types
-        .iter()
-        .any(|known| known.is_companion)
-    {
+    if !record.details.ticket_types.iter().any(|known| known.is_companion) {
         return Ok(());
     }
     let Some(order) = context.read(order.home(), |ledger, _| ledger.order(order).cloned())? else {
@@ -105,10 +94,7 @@ pub fn check_change(
     if !leaving.iter().all(|id| valid.contains(id)) {
         return Ok(());
     }
-    for (id, (seat, kind)) in valid
-        .iter()
-        .filter_map(|id| Some((id, typed_seat(order?, *id)?)))
-    {
+    for (id, (seat, kind)) in valid.iter().filter_map(|id| Some((id, typed_seat(order?, *id)?))) {
         before.add(record, seat, kind);
         if !leaving.contains(id) {
             after.add(record, seat, kind);
@@ -132,8 +118,5 @@ fn typed_seat(order: &Order, ticket: TicketId) -> Option<TypedSeat> {
         LegSeats::Numbered(seats) => seats.as_slice().get(usize::from(ordinal)).copied(),
         LegSeats::Standing(_) => None,
     };
-    Some((
-        (held.section, seat),
-        order.seat_price(leg, ordinal)?.ticket_type,
-    ))
+    Some(((held.section, seat), order.seat_price(leg, ordinal)?.ticket_type))
 }

@@ -42,10 +42,7 @@ impl Need {
         let details = &record.details;
         let mut admissions = others.iter().filter(|it| !record.plan.is_extra(it.0));
         match self {
-            Self::Ticket => {
-                details.area_of(section).is_some_and(|it| it.needs_ticket)
-                    && admissions.next().is_none()
-            }
+            Self::Ticket => details.area_of(section).is_some_and(|it| it.needs_ticket) && admissions.next().is_none(),
             Self::Adult if is_child(record, kind) => {
                 let days_of = |section| details.area_of(section).map_or(&[][..], |it| &it.days[..]);
                 let adults = admissions.filter(|it| !is_child(record, it.1));
@@ -65,8 +62,7 @@ impl Need {
         match self {
             Self::Ticket => {
                 let detail = "this extra is sold only with a ticket, or to its holder";
-                Problem::new(Code::EXTRA_NEEDS_TICKET, detail)
-                    .with("area", record.product_name(section))
+                Problem::new(Code::EXTRA_NEEDS_TICKET, detail).with("area", record.product_name(section))
             }
             Self::Adult => {
                 let detail = "a ticket of this type needs an adult's ticket for each of its days";
@@ -123,9 +119,7 @@ pub async fn check_order(
 ) -> Result<(), Problem> {
     let unmet = |others: &[Place]| {
         needs.iter().find_map(|need| {
-            let place = places
-                .iter()
-                .find(|it| need.is_unmet(record, **it, others))?;
+            let place = places.iter().find(|it| need.is_unmet(record, **it, others))?;
             Some(need.problem(record, *place))
         })
     };
@@ -142,8 +136,7 @@ pub async fn check_order(
 /// adult's ticket. Extras in a box office order are not checked, because the clerk can see the customer's admission ticket.
 pub(crate) async fn check_payment(context: &Context, order: &Order) -> Result<(), Problem> {
     let record = context.event(order.event)?;
-    let applies =
-        |need: &Need| need.exists_at(&record) && (*need == Need::Adult || !order.is_by_office());
+    let applies = |need: &Need| need.exists_at(&record) && (*need == Need::Adult || !order.is_by_office());
     let needs: Vec<Need> = Need::ALL.into_iter().filter(applies).collect();
     if needs.is_empty() || order.phase() != OrderPhase::Held {
         return Ok(());
@@ -193,8 +186,7 @@ pub async fn check_handover(
     holdings.add_dependants(context, record, recipient).await?;
     for &need in needs {
         let leaves = |id, pending| {
-            (leaving.contains(&id) || pending == Some(destination))
-                && !holdings.outlasts(record, need, id, destination)
+            (leaving.contains(&id) || pending == Some(destination)) && !holdings.outlasts(record, need, id, destination)
         };
         holdings.check_leaving(record, &[need], leaves, &[])?;
     }
@@ -255,8 +247,7 @@ impl Holdings {
     /// ticket could sell first and leave the child's ticket alone.
     fn outlasts(&self, record: &EventRecord, need: Need, id: TicketId, to: Destination) -> bool {
         let kind = self.tickets.get(&id).map(|((_, kind), _)| *kind);
-        (need, to) == (Need::Adult, Destination::Resale)
-            && kind.is_some_and(|it| is_child(record, it))
+        (need, to) == (Need::Adult, Destination::Resale) && kind.is_some_and(|it| is_child(record, it))
     }
 
     /// Finds the children's tickets that this person has transferred to people who hold no adult's ticket, and stores them in `dependants`.
@@ -307,13 +298,7 @@ impl Holdings {
     /// Refuses a change of a person's paid tickets if it increases the number of tickets that do not meet the requirement `need`. An
     /// example of a requirement is that an extra needs an admission ticket. `before` and `after` are the person's paid tickets before and
     /// after the change.
-    fn compare(
-        &self,
-        record: &EventRecord,
-        need: Need,
-        before: &[Place],
-        after: &[Place],
-    ) -> Result<(), Problem> {
+    fn compare(&self, record: &EventRecord, need: Need, before: &[Place], after: &[Place]) -> Result<(), Problem> {
         // A payment can fail, so its places meet only the needs of their own order.
         let unmet = |paid: &[Place]| {
             let mut unmet = [paid, &self.dependants[..]].concat();
@@ -365,11 +350,7 @@ impl Holdings {
                     }
                 }
                 let received = ledger.tickets().handed_to(person).map(|(ticket, _)| ticket);
-                ids.extend(
-                    received
-                        .filter(|it| it.section.event == event)
-                        .map(|it| it.id),
-                );
+                ids.extend(received.filter(|it| it.section.event == event).map(|it| it.id));
             })?;
         }
         let mut tickets = BTreeMap::new();

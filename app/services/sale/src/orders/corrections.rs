@@ -14,14 +14,8 @@ pub async fn report_correction(context: &Context, order: OrderId) -> Result<(), 
     if context.is_archive() {
         return Ok(());
     }
-    let (command, deadline) = (
-        Command::ReportCorrection { order },
-        context.config.limits.deadline,
-    );
-    let committed = context
-        .backend
-        .propose(order.home(), command, deadline)
-        .await;
+    let (command, deadline) = (Command::ReportCorrection { order }, context.config.limits.deadline);
+    let committed = context.backend.propose(order.home(), command, deadline).await;
     match committed.map(|it| it.outcome) {
         // An order that has ended unpaid has no further facts.
         Ok(Ok(_) | Err(Rejection::OrderUnknown)) => Ok(()),

@@ -8,10 +8,7 @@ use ledger::credit::Account;
 use ledger::{BuyerId, Money};
 
 /// A buyer's balances in all shards, frozen credit included.
-pub(crate) fn balances(
-    context: &Context,
-    buyer: BuyerId,
-) -> Result<BTreeMap<Account, Money>, Problem> {
+pub(crate) fn balances(context: &Context, buyer: BuyerId) -> Result<BTreeMap<Account, Money>, Problem> {
     let mut sums: BTreeMap<Account, Money> = BTreeMap::new();
     for shard in context.router()?.shards() {
         context.read(shard, |ledger, _| {
@@ -37,16 +34,9 @@ pub struct Unspent {
 
 impl Unspent {
     /// The part of `granted` that the balance still covers after the earlier calls.
-    pub fn take(
-        &mut self,
-        context: &Context,
-        account: Account,
-        granted: Money,
-    ) -> Result<Money, Problem> {
+    pub fn take(&mut self, context: &Context, account: Account, granted: Money) -> Result<Money, Problem> {
         let taken = self.taken.entry(account).or_default();
-        let part = balance(context, account)?
-            .saturating_sub(*taken)
-            .min(granted);
+        let part = balance(context, account)?.saturating_sub(*taken).min(granted);
         *taken += part;
         Ok(part)
     }

@@ -7,11 +7,7 @@ use ledger::{EventId, ShardId};
 
 /// Calls `visit` for each order of a shard that is not closed, in no particular order. Commands are applied during the scan, so it may
 /// miss an order that is opened or ends meanwhile.
-pub fn every_order(
-    context: &Context,
-    shard: ShardId,
-    mut visit: impl FnMut(&Order),
-) -> Result<(), Problem> {
+pub fn every_order(context: &Context, shard: ShardId, mut visit: impl FnMut(&Order)) -> Result<(), Problem> {
     let mut part = 0;
     while context.read(shard, |ledger, _| ledger.visit_orders(part, &mut visit))? {
         part += 1;
@@ -29,9 +25,7 @@ pub fn orders_of_event(
 ) -> Result<(), Problem> {
     let mut next = Some(0);
     while let Some(cursor) = next {
-        next = context.read(shard, |ledger, _| {
-            ledger.visit_orders_of(event, cursor, &mut visit)
-        })?;
+        next = context.read(shard, |ledger, _| ledger.visit_orders_of(event, cursor, &mut visit))?;
     }
     Ok(())
 }

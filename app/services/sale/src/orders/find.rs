@@ -91,10 +91,7 @@ pub fn unknown() -> Problem {
 }
 
 /// Reads an order from the local replica, with the log index that the replica has applied.
-pub fn read_local(
-    context: &SaleContext,
-    order: OrderId,
-) -> Result<(Option<FoundOrder>, u64), Problem> {
+pub fn read_local(context: &SaleContext, order: OrderId) -> Result<(Option<FoundOrder>, u64), Problem> {
     context.read(order.home(), |ledger, freshness| {
         let open = ledger
             .order(order)
@@ -119,11 +116,7 @@ pub(super) async fn home(context: &SaleContext, order: OrderId) -> Result<ShardI
 }
 
 /// Finds an order without checking the caller's rights. With `linearizable` the result includes everything that any node acknowledged before this call.
-pub async fn find(
-    context: &Context,
-    order: OrderId,
-    linearizable: bool,
-) -> Result<FoundOrder, Problem> {
+pub async fn find(context: &Context, order: OrderId, linearizable: bool) -> Result<FoundOrder, Problem> {
     let home = home(context, order).await?;
     if !linearizable {
         // Otherwise a paid order could be shown as unpaid after a restart.
@@ -133,10 +126,7 @@ pub async fn find(
         }
     }
     probes::reached(probes::Mark::OrderCaughtUp);
-    context
-        .backend
-        .catch_up(home, context.config.limits.deadline)
-        .await?;
+    context.backend.catch_up(home, context.config.limits.deadline).await?;
     match read_local(context, order)? {
         (Some(found), _) => Ok(found),
         // An expired reservation outlasts the record of its closed order.
@@ -152,21 +142,13 @@ pub async fn find(
 }
 
 /// Finds an order of `buyer` by the id in a request, and waits until all its seats are held, see [`wait_until_held`].
-pub(crate) async fn find_own_held(
-    context: &Context,
-    id: &str,
-    buyer: BuyerId,
-) -> Result<FoundOrder, Problem> {
+pub(crate) async fn find_own_held(context: &Context, id: &str, buyer: BuyerId) -> Result<FoundOrder, Problem> {
     let found = wait_until_held(context, parse(id)?, buyer).await?;
     require_customer(context, found, buyer)
 }
 
 /// As [`find_own_held`], but also for the owner of a corrected address, see [`is_customer`].
-pub(crate) async fn find_as_customer(
-    context: &Context,
-    id: &str,
-    person: BuyerId,
-) -> Result<FoundOrder, Problem> {
+pub(crate) async fn find_as_customer(context: &Context, id: &str, person: BuyerId) -> Result<FoundOrder, Problem> {
     let found = require_customer(context, find(context, parse(id)?, false).await?, person)?;
     wait_until_held(context, found.id(), found.buyer()).await
 }
@@ -174,11 +156,7 @@ pub(crate) async fn find_as_customer(
 /// Whether `person` is the order's customer, who is normally its buyer. If a clerk has opened the order and corrected its address, the
 /// buyer may be a stranger. The owner of the new address then takes their place when the order is sold. Until then only clerks handle
 /// it, because an online payment would give the tickets to the buyer.
-pub fn is_customer(
-    context: &Context,
-    found: &FoundOrder,
-    person: BuyerId,
-) -> Result<bool, Problem> {
+pub fn is_customer(context: &Context, found: &FoundOrder, person: BuyerId) -> Result<bool, Problem> {
     if let FoundOrder::Open(order) = found
         && reservation::is_by_clerk(context, order)
     {
@@ -193,11 +171,7 @@ pub fn is_customer(
     Ok(found.buyer() == person)
 }
 
-fn require_customer(
-    context: &Context,
-    found: FoundOrder,
-    person: BuyerId,
-) -> Result<FoundOrder, Problem> {
+fn require_customer(context: &Context, found: FoundOrder, person: BuyerId) -> Result<FoundOrder, Problem> {
     is_customer(context, &found, person)?
         .then_some(found)
         .ok_or_else(unknown)
@@ -207,11 +181,7 @@ fn require_customer(
 ///
 /// # Errors
 /// `ORDER_NOT_HELD_YET` after [`HELD_WITHIN`].
-pub async fn wait_until_held(
-    context: &Context,
-    order: OrderId,
-    buyer: BuyerId,
-) -> Result<FoundOrder, Problem> {
+pub async fn wait_until_held(context: &Context, order: OrderId, buyer: BuyerId) -> Result<FoundOrder, Problem> {
     let held_by = Instant::now() + HELD_WITHIN;
     let mut pause = Duration::from_millis(10);
     loop {
@@ -228,11 +198,7 @@ pub async fn wait_until_held(
 }
 
 /// Finds an order of `buyer`.
-pub(crate) async fn find_own(
-    context: &Context,
-    id: &str,
-    buyer: BuyerId,
-) -> Result<FoundOrder, Problem> {
+pub(crate) async fn find_own(context: &Context, id: &str, buyer: BuyerId) -> Result<FoundOrder, Problem> {
     let found = find_of(context, parse(id)?, buyer).await?;
     require_customer(context, found, buyer)
 }
@@ -255,19 +221,14 @@ pub(crate) async fn with_event(
     let order = find(context, parse(id)?, linearizable).await?;
     // An order that was closed lately stays in its shard when its event is archived.
     let record = match (&order, context.backend.archived_event(order.event())) {
-        (FoundOrder::Closed(_), Some(archived)) => {
-            context.in_archive(&archived).await?.event(order.event())
-        }
+        (FoundOrder::Closed(_), Some(archived)) => context.in_archive(&archived).await?.event(order.event()),
         _ => context.event(order.event()),
     };
     Ok((order, record.map_err(|_| unknown())?))
 }
 
 /// Finds an order with its event, without checking the caller's rights.
-pub(crate) async fn find_with_event(
-    context: &Context,
-    id: &str,
-) -> Result<(FoundOrder, Arc<EventRecord>), Problem> {
+pub(crate) async fn find_with_event(context: &Context, id: &str) -> Result<(FoundOrder, Arc<EventRecord>), Problem> {
     with_event(context, id, false).await
 }
 
@@ -291,18 +252,12 @@ pub async fn find_visible(
 
 /// Finds an order for a request that changes its price. A buyer may change only their own orders. Staff may change only orders that the box
 /// office has opened.
-pub(crate) async fn find_to_price(
-    context: &Context,
-    id: &str,
-    caller: &Caller,
-) -> Result<Box<Order>, Problem> {
+pub(crate) async fn find_to_price(context: &Context, id: &str, caller: &Caller) -> Result<Box<Order>, Problem> {
     let is_buyer = caller.role == Role::Buyer;
     let found = if is_buyer {
         find_own_held(context, id, caller.require_buyer()?).await?
     } else {
-        find_visible(context, id, caller, Task::Counter, true)
-            .await?
-            .0
+        find_visible(context, id, caller, Task::Counter, true).await?.0
     };
     match found {
         FoundOrder::Open(order) if is_buyer || order.is_by_office() => Ok(order),

@@ -40,11 +40,7 @@ pub(crate) fn holder_and_revision(
 }
 
 /// The valid tickets of an order that `person` holds, according to the local replicas.
-pub fn held_tickets(
-    context: &Context,
-    order: &Order,
-    person: BuyerId,
-) -> Result<Vec<TicketId>, Problem> {
+pub fn held_tickets(context: &Context, order: &Order, person: BuyerId) -> Result<Vec<TicketId>, Problem> {
     let mut held = Vec::new();
     for ticket in order.tickets() {
         if holder_and_revision(context, order, ticket)?.0 == person {
@@ -101,10 +97,7 @@ pub fn reserved_until(context: &Context, ticket: &Ticket) -> Result<Option<Times
     let leg = context.read(ticket.id.shard(), |ledger, _| {
         ledger.seats().leg_of_seat(ticket.section, ticket.seat?)
     })?;
-    let Some(order) = leg
-        .map(|leg| leg.key.order)
-        .filter(|it| *it != ticket.order)
-    else {
+    let Some(order) = leg.map(|leg| leg.key.order).filter(|it| *it != ticket.order) else {
         return Ok(None);
     };
     context.read(order.home(), |ledger, _| Some(ledger.order(order)?.until))

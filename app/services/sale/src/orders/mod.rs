@@ -29,10 +29,7 @@ pub(crate) use answers::copy_answers;
 pub use answers::names::{set_names, write as write_names};
 pub(crate) use answers::replaced::keep_answers;
 pub use answers::stored::Answered;
-pub use answers::{
-    holder_answers, kept_until as answers_kept_until, move_answers, save_holder_answers,
-    split_answers,
-};
+pub use answers::{holder_answers, kept_until as answers_kept_until, move_answers, save_holder_answers, split_answers};
 pub use find::{FoundOrder, find_visible, unknown as unknown_order, wait_until_held};
 pub(crate) use find::{find_as_customer, find_own_held};
 pub(crate) use seat_view::{is_complimentary, is_waived};

@@ -59,15 +59,9 @@ pub(crate) fn disputed_exchanges(ledger: &Ledger, order: &Order) -> Vec<Exchange
 /// Reads, for each exchange of an order's tickets, what has become of the money that went to the new order. Of €50, for example, €30 may
 /// pay for a valid ticket and €20 may be owed to the buyer or have become store credit. A command that records a chargeback or a dashboard
 /// refund needs these amounts.
-pub async fn carried_money(
-    context: &Context,
-    id: OrderId,
-    loss: Loss,
-) -> Result<Vec<CarriedMoney>, Problem> {
+pub async fn carried_money(context: &Context, id: OrderId, loss: Loss) -> Result<Vec<CarriedMoney>, Problem> {
     let found = context.read(id.home(), |ledger, _| {
-        ledger
-            .order(id)
-            .map(|it| (later_exchanges(it), own_credit(ledger, it)))
+        ledger.order(id).map(|it| (later_exchanges(it), own_credit(ledger, it)))
     })?;
     let ((links, credit), mut unspent) = (found.unwrap_or_default(), Unspent::default());
     if let Some((account, granted)) = credit {
@@ -90,13 +84,7 @@ pub(crate) async fn misplaced_dispute(
     if links.is_empty() {
         return Ok(None);
     }
-    let carried = money_of(
-        context,
-        links.to_vec(),
-        Loss::Dispute,
-        &mut Unspent::default(),
-    )
-    .await?;
+    let carried = money_of(context, links.to_vec(), Loss::Dispute, &mut Unspent::default()).await?;
     let judge = |ledger: &Ledger, order: &Order| ledger.has_misplaced_dispute(order, &carried);
     let is_misplaced = read_order(context, event, id, judge).await?;
     Ok((is_misplaced == Some(true)).then_some(carried))
@@ -104,10 +92,7 @@ pub(crate) async fn misplaced_dispute(
 
 /// The account into which an order has paid credit, and how much of its money that is.
 fn own_credit(ledger: &Ledger, order: &Order) -> Option<(Account, Money)> {
-    Some((
-        ledger.granted_to(order)?,
-        ledger.carried_money(order, &[]).credited,
-    ))
+    Some((ledger.granted_to(order)?, ledger.carried_money(order, &[]).credited))
 }
 
 /// A refund covers credit before valid tickets only as far as it can withdraw it, so for refunds, spent credit is left out.
@@ -121,9 +106,7 @@ pub(crate) fn money_of<'a>(
         let mut all = Vec::with_capacity(links.len());
         for ExchangeLink { event, order, .. } in links {
             let read = |ledger: &Ledger, it: &Order| (later_exchanges(it), own_credit(ledger, it));
-            let (further, credit) = read_order(context, event, order, read)
-                .await?
-                .unwrap_or_default();
+            let (further, credit) = read_order(context, event, order, read).await?.unwrap_or_default();
             let spent = match credit.filter(|_| loss == Loss::Refund) {
                 Some((account, granted)) => granted - unspent.take(context, account, granted)?,
                 None => Money::ZERO,

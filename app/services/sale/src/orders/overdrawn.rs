@@ -100,11 +100,7 @@ fn reversed_orders(live: &Context, debits: &[String]) -> Result<Vec<(EventId, Or
     }
     for shard in live.router()?.shards() {
         found.extend(live.read(shard, |ledger, _| {
-            let of_event = |event| {
-                ledger
-                    .orders_with_chargebacks(event)
-                    .map(move |it| (event, it))
-            };
+            let of_event = |event| ledger.orders_with_chargebacks(event).map(move |it| (event, it));
             let all = ledger.events().flat_map(|it| of_event(it.plan.event));
             let is_reversed = |order| debits.iter().any(|id| ledger.dispute(order, id).is_some());
             Vec::from_iter(all.filter(|(_, order)| is_reversed(*order)))
@@ -121,18 +117,11 @@ fn shortfall(members: &[Member]) -> Money {
 
 /// Checks whether the buyer has got back too much of the purchase to which the order `id` belongs, as when €50 were refunded and also
 /// charged back. If so, returns the order of that purchase with the greatest loss.
-pub(crate) async fn overdrawn_order(
-    context: &Context,
-    id: OrderId,
-) -> Result<Option<OrderId>, Problem> {
-    let own = context.read(id.home(), |ledger, _| {
-        Some(Member::of(ledger, ledger.order(id)?))
-    })?;
+pub(crate) async fn overdrawn_order(context: &Context, id: OrderId) -> Result<Option<OrderId>, Problem> {
+    let own = context.read(id.home(), |ledger, _| Some(Member::of(ledger, ledger.order(id)?)))?;
     let members = members(context, own).await?;
     let worst = members.iter().min_by_key(|it| it.surplus);
-    Ok(worst
-        .filter(|_| shortfall(&members).is_positive())
-        .map(|it| it.id))
+    Ok(worst.filter(|_| shortfall(&members).is_positive()).map(|it| it.id))
 }
 
 /// Computes how much store credit has to be withheld from the buyer in each order of an overdrawn purchase. For example, the buyer has got

@@ -59,11 +59,7 @@ fn load_of(context: &Context, account: &Account) -> Result<AccountLoad, Problem>
 
 /// Chooses the payment provider account that takes a new payment for an order: the house's primary account or its fallback account. Returns
 /// `None` if this node cannot use any account of the house.
-fn offered<'a>(
-    context: &'a Context,
-    record: &EventRecord,
-    order: OrderId,
-) -> Result<Option<&'a Account>, Problem> {
+fn offered<'a>(context: &'a Context, record: &EventRecord, order: OrderId) -> Result<Option<&'a Account>, Problem> {
     let Ok((first, second)) = context.accounts.of_house(record.organizer) else {
         return Ok(None);
     };
@@ -90,16 +86,10 @@ fn offered<'a>(
 ///
 /// For an unpaid order, this is the account that a new payment would use. While a payment awaits the buyer's confirmation, it is that
 /// payment's account. `None` in all other phases, and if the cluster has only the default account.
-pub(super) fn shown(
-    context: &Context,
-    record: &EventRecord,
-    order: &Order,
-) -> Result<Option<String>, Problem> {
+pub(super) fn shown(context: &Context, record: &EventRecord, order: &Order) -> Result<Option<String>, Problem> {
     match order.phase() {
         _ if !context.accounts.has_named() => Ok(None),
-        OrderPhase::Opening | OrderPhase::Held => {
-            Ok(offered(context, record, order.id)?.map(|it| it.name.clone()))
-        }
+        OrderPhase::Opening | OrderPhase::Held => Ok(offered(context, record, order.id)?.map(|it| it.name.clone())),
         OrderPhase::AwaitingBuyer => context.read(order.id.home(), |ledger, _| {
             let attempt = ledger.attempt(order.id, order.attempts)?;
             Some(attempt.provider_account().to_owned())
@@ -115,16 +105,10 @@ pub(super) fn shown(
 /// - `PAYMENT_ACCOUNT_UNAVAILABLE` if the house does not have the named account, or if that account is unreachable while the house's other
 ///   account works.
 /// - `NOT_READY` if this node's settings lack the house's accounts, or specify a different provider or id for them.
-pub(crate) fn chosen<'a>(
-    context: &'a Context,
-    found: &FoundOrder,
-    name: Option<&str>,
-) -> Result<&'a Account, Problem> {
+pub(crate) fn chosen<'a>(context: &'a Context, found: &FoundOrder, name: Option<&str>) -> Result<&'a Account, Problem> {
     let accounts = &context.accounts;
     let usable = if accounts.has_named() {
-        accounts
-            .of_house(context.event(found.event())?.organizer)
-            .ok()
+        accounts.of_house(context.event(found.event())?.organizer).ok()
     } else {
         // A node whose catalogue lags behind takes payments as well.
         accounts.get(DEFAULT_ACCOUNT).map(|it| (it, None))

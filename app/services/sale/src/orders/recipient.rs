@@ -42,16 +42,10 @@ pub struct MailTo {
 
 /// Reads the box office's data about an order, such as notes and a corrected email address, after the people's store has caught up, so that
 /// it includes changes made through other nodes.
-pub async fn order_file_of(
-    context: &Context,
-    buyer: BuyerId,
-    order: OrderId,
-) -> Result<OrderFile, Problem> {
+pub async fn order_file_of(context: &Context, buyer: BuyerId, order: OrderId) -> Result<OrderFile, Problem> {
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(SYSTEM, deadline).await?;
-    let file = read_people(&*context.backend, |people, _| {
-        people.order_file(buyer, order).cloned()
-    });
+    let file = read_people(&*context.backend, |people, _| people.order_file(buyer, order).cloned());
     Ok(file.unwrap_or_default())
 }
 
@@ -120,9 +114,7 @@ pub fn own_address(context: &Context, found: &FoundOrder) -> Option<String> {
     if let FoundOrder::Closed(closed) = found
         && matches!(closed.why, CloseReason::Cancelled | CloseReason::Refused)
     {
-        read_people(&*context.backend, |it, _| {
-            it.customer(buyer, order).map(drop)
-        })?;
+        read_people(&*context.backend, |it, _| it.customer(buyer, order).map(drop))?;
     }
     order_contact(context, buyer, order).map(|own| own.email)
 }
@@ -132,11 +124,7 @@ pub fn own_address(context: &Context, found: &FoundOrder) -> Option<String> {
 ///
 /// # Errors
 /// The stored profile or address is damaged, or was encrypted with the secret of another cluster.
-pub fn recipient_of(
-    context: &Context,
-    buyer: BuyerId,
-    order: OrderId,
-) -> Result<Option<Profile>, Problem> {
+pub fn recipient_of(context: &Context, buyer: BuyerId, order: OrderId) -> Result<Option<Profile>, Problem> {
     recipient_at(context, buyer, order, PRESENT)
 }
 
@@ -174,8 +162,6 @@ pub fn is_walk_in(context: &Context, order: &Order) -> bool {
 }
 
 pub fn unreadable() -> Problem {
-    tracing::error!(
-        "a note or an address cannot be decrypted; do all nodes have the same `secret`?"
-    );
+    tracing::error!("a note or an address cannot be decrypted; do all nodes have the same `secret`?");
     Problem::new(Code::INTERNAL, "a note or an address cannot be read")
 }

@@ -28,18 +28,11 @@ pub fn on_day_before(time: Timestamp, zone: &str) -> Option<Timestamp> {
     let time = jiff::Timestamp::from_millisecond(i64::try_from(time.0).ok()?).ok()?;
     let day = zone.to_datetime(time).date().yesterday().ok()?;
     let at = day.at(HOUR, 0, 0, 0).to_zoned_datetime(zone).ok()?;
-    u64::try_from(at.timestamp().as_millisecond())
-        .ok()
-        .map(Timestamp)
+    u64::try_from(at.timestamp().as_millisecond()).ok().map(Timestamp)
 }
 
 /// Schedules the payment reminder of a reservation that expires at `until`. Scheduling the same reminder again has no effect.
-pub async fn plan(
-    context: &Context,
-    record: &EventRecord,
-    order: &Order,
-    until: Timestamp,
-) -> Result<(), Problem> {
+pub async fn plan(context: &Context, record: &EventRecord, order: &Order, until: Timestamp) -> Result<(), Problem> {
     let Some(at) = due_at(until, &record.details.time_zone, context.backend.now()) else {
         return Ok(());
     };
@@ -48,8 +41,5 @@ pub async fn plan(
         person: order.buyer,
         order: order.id,
     });
-    context
-        .store_for(order.event, None, command)
-        .await
-        .map(drop)
+    context.store_for(order.event, None, command).await.map(drop)
 }

@@ -33,9 +33,7 @@ pub fn is_reservation(context: &Context, order: &Order) -> bool {
 /// The ledger also keeps expired waiting list offers and abandoned counter sales. These are not reservations, so the result for them is
 /// `None` too.
 pub fn expired(context: &Context, id: OrderId) -> Result<Option<Order>, Problem> {
-    let order = context.read(id.home(), |ledger, _| {
-        ledger.expired_reservation(id).cloned()
-    })?;
+    let order = context.read(id.home(), |ledger, _| ledger.expired_reservation(id).cloned())?;
     Ok(order.filter(|order| {
         read_people(&*context.backend, |people, _| {
             let is_walk_in = people.person(order.buyer).is_none();
@@ -83,9 +81,7 @@ fn has_group_terms(context: &Context, order: &Order) -> bool {
     // A sale at the counter and an offer of the waiting list can be as large, and are changed by replacing them.
     let is_group = is_long(order)
         && is_by_clerk(context, order)
-        && legs
-            .iter()
-            .any(|leg| seats_in_section(leg) > SEATS_PER_LEG_MAX);
+        && legs.iter().any(|leg| seats_in_section(leg) > SEATS_PER_LEG_MAX);
     is_invoiced || has_complimentary(order) || is_group
 }
 

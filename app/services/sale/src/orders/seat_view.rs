@@ -30,11 +30,7 @@ pub(crate) fn is_complimentary(record: &EventRecord, seat: SeatPrice) -> bool {
 }
 
 /// The ticket type as it is printed.
-pub fn type_label(
-    language: Language,
-    name: Option<String>,
-    is_complimentary: bool,
-) -> Option<String> {
+pub fn type_label(language: Language, name: Option<String>, is_complimentary: bool) -> Option<String> {
     if is_complimentary {
         Some(InvoiceTexts::of(language).complimentary.to_owned())
     } else {

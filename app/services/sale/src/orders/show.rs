@@ -2,9 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use api_types::orders::{
-    BankTransferView, DisputeView, MoneyView, OrderView, Price, ShowQuery, SuspensionView,
-};
+use api_types::orders::{BankTransferView, DisputeView, MoneyView, OrderView, Price, ShowQuery, SuspensionView};
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::auth::Task;
@@ -23,46 +21,33 @@ use super::view::order_view;
 use crate::bank_transfer;
 
 /// Returns the API view of an order, with its payments and refunds, to its buyer or to the staff of its event.
-pub async fn show(
-    context: &Context,
-    caller: Caller,
-    id: &str,
-    query: ShowQuery,
-) -> Result<OrderView, Problem> {
+pub async fn show(context: &Context, caller: Caller, id: &str, query: ShowQuery) -> Result<OrderView, Problem> {
     let linearizable = linearizable(query.consistency.as_deref())?;
-    let (order, record) =
-        find::find_visible(context, id, &caller, Task::Counter, linearizable).await?;
+    let (order, record) = find::find_visible(context, id, &caller, Task::Counter, linearizable).await?;
     let for_buyer = order.buyer() == caller.person;
     let mut resold = 0;
     if let FoundOrder::Open(order) = &order {
-        for shard in order
-            .legs
-            .iter()
-            .map(|leg| leg.shard)
-            .collect::<BTreeSet<_>>()
-        {
+        for shard in order.legs.iter().map(|leg| leg.shard).collect::<BTreeSet<_>>() {
             resold += context.read(shard, |ledger, _| ledger.resold_seats(order))?;
         }
     }
-    let (paused_until, money, disputes, suspensions) =
-        context.read(order.id().home(), |ledger, _| {
-            let money = match &order {
-                FoundOrder::Open(order) => ledger.money_of(order),
-                FoundOrder::Closed(_) => OrderMoney::default(),
-            };
-            // When the provider repeats a capture by itself, a dispute with an amount of 0 remains. It is not shown.
-            let disputes = ledger.disputes_of(order.id()).iter();
-            let disputes = disputes.filter(|it| it.amount.is_positive());
-            let suspensions = ledger.suspensions_of(order.id()).iter();
-            let open = suspensions.filter(|it| it.is_open);
-            (
-                ledger.paused_until(order.event(), order.buyer()),
-                money,
-                disputes.map(|it| dispute_view(&record, it)).collect(),
-                open.map(|it| suspension_view(&record, it, for_buyer))
-                    .collect(),
-            )
-        })?;
+    let (paused_until, money, disputes, suspensions) = context.read(order.id().home(), |ledger, _| {
+        let money = match &order {
+            FoundOrder::Open(order) => ledger.money_of(order),
+            FoundOrder::Closed(_) => OrderMoney::default(),
+        };
+        // When the provider repeats a capture by itself, a dispute with an amount of 0 remains. It is not shown.
+        let disputes = ledger.disputes_of(order.id()).iter();
+        let disputes = disputes.filter(|it| it.amount.is_positive());
+        let suspensions = ledger.suspensions_of(order.id()).iter();
+        let open = suspensions.filter(|it| it.is_open);
+        (
+            ledger.paused_until(order.event(), order.buyer()),
+            money,
+            disputes.map(|it| dispute_view(&record, it)).collect(),
+            open.map(|it| suspension_view(&record, it, for_buyer)).collect(),
+        )
+    })?;
     let places = Places::of(context, &record)?;
     Ok(OrderView {
         paused_until: paused_until.filter(|_| for_buyer).map(text::time),
@@ -74,9 +59,7 @@ pub async fn show(
         bank_transfer: bank_transfer_view(context, &record, &order)?,
         bank_transfer_until: transfer_offer(context, &record, &order)?.map(text::time),
         payment_account: match &order {
-            FoundOrder::Open(order) if for_buyer => {
-                super::payment_account::shown(context, &record, order)?
-            }
+            FoundOrder::Open(order) if for_buyer => super::payment_account::shown(context, &record, order)?,
             _ => None,
         },
         money: money_view(&record, money),
@@ -107,11 +90,7 @@ fn bank_transfer_view(
     }
 }
 
-fn transfer_offer(
-    context: &Context,
-    record: &EventRecord,
-    found: &FoundOrder,
-) -> Result<Option<Timestamp>, Problem> {
+fn transfer_offer(context: &Context, record: &EventRecord, found: &FoundOrder) -> Result<Option<Timestamp>, Problem> {
     let has_terms = record.plan.rules.bank_transfer.is_some();
     match found {
         FoundOrder::Open(order) if has_terms && order.phase() == OrderPhase::Held => {

@@ -28,8 +28,7 @@ pub async fn set(
     let record = context.event(held.event)?;
     let (lines, mut present) = (held.lines(), held.ticket_types());
     let names = request.types.iter().enumerate();
-    let types =
-        names.map(|(at, name)| number(&record, name, &mut present, &format!("types[{at}]")));
+    let types = names.map(|(at, name)| number(&record, name, &mut present, &format!("types[{at}]")));
     let types = types.collect::<Result<Vec<u8>, _>>()?;
     if types.len() != lines.len() {
         let detail = format!("{} names, one for each seat", lines.len());
@@ -42,16 +41,9 @@ pub async fn set(
     let free = typed().filter(|(line, _)| line.is_complimentary);
     let free = Vec::from_iter(free.map(|(line, kind)| (line.section, kind)));
     complimentary::require_right(context, &caller, &record, Some(&held), &free)?;
-    let command = Command::SetTicketTypes {
-        order,
-        buyer,
-        types,
-    };
+    let command = Command::SetTicketTypes { order, buyer, types };
     let deadline = context.config.limits.deadline;
-    let committed = context
-        .backend
-        .propose(order.home(), command, deadline)
-        .await?;
+    let committed = context.backend.propose(order.home(), command, deadline).await?;
     committed.outcome.map_err(rejections::problem)?;
     let (found, _) = find::find_visible(context, id, &caller, Task::Counter, true).await?;
     Ok(order_view(&Places::of(context, &record)?, &found, true))
@@ -76,8 +68,7 @@ pub async fn check(
         party.add(record, *seat, *ticket_type);
     }
     if party.unaccompanied() > 0 {
-        let detail =
-            "one companion's ticket for each wheelchair place and its own ticket in the same order";
+        let detail = "one companion's ticket for each wheelchair place and its own ticket in the same order";
         return Err(Problem::field(field, detail));
     }
     Ok(())
@@ -100,18 +91,9 @@ pub fn on_sale(record: &EventRecord, name: &str, field: &str) -> Result<u8, Prob
 ///
 /// An order may keep tickets of a type that is no longer on sale, but may not get more of them. To enforce this, `held` lists the type of
 /// each ticket that the order already has, and each call removes one matching entry. Without a matching entry, the type must be on sale.
-pub(crate) fn number(
-    record: &EventRecord,
-    name: &str,
-    held: &mut Vec<u8>,
-    field: &str,
-) -> Result<u8, Problem> {
+pub(crate) fn number(record: &EventRecord, name: &str, held: &mut Vec<u8>, field: &str) -> Result<u8, Problem> {
     let known = &record.details.ticket_types;
-    let is_named = |it: &u8| {
-        known
-            .get(usize::from(*it))
-            .is_some_and(|it| it.name == name)
-    };
+    let is_named = |it: &u8| known.get(usize::from(*it)).is_some_and(|it| it.name == name);
     match held.iter().position(is_named) {
         Some(kept) => Ok(held.swap_remove(kept)),
         None => on_sale(record, name, field),

@@ -99,9 +99,7 @@ fn returned_tickets(order: &Order) -> Vec<String> {
     let returned = legs.flat_map(|leg| {
         let returned = order.returned_seats(leg);
         let tickets = (0u8..).zip(order.leg_tickets(leg));
-        tickets.filter(move |(ordinal, _)| {
-            returned.contains(*ordinal) && !moved.contains(order.place(leg, *ordinal))
-        })
+        tickets.filter(move |(ordinal, _)| returned.contains(*ordinal) && !moved.contains(order.place(leg, *ordinal)))
     });
     returned.map(|(_, ticket)| text::id(ticket.0)).collect()
 }
@@ -120,10 +118,7 @@ pub(crate) fn mail_state(mail: OrderMail) -> &'static str {
 pub fn status(phase: OrderPhase) -> &'static str {
     match phase {
         OrderPhase::Opening | OrderPhase::Held => "pending",
-        OrderPhase::Paying
-        | OrderPhase::InDoubt
-        | OrderPhase::Committed
-        | OrderPhase::Refunding => "processing",
+        OrderPhase::Paying | OrderPhase::InDoubt | OrderPhase::Committed | OrderPhase::Refunding => "processing",
         OrderPhase::AwaitingBuyer => "action_required",
         OrderPhase::Paid => "paid",
         OrderPhase::Refunded => "refunded",

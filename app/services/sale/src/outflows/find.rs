@@ -15,11 +15,7 @@ use super::sources::Payments;
 use crate::orders::overdrawn::overdrawn_order;
 
 /// The holds that close one of `exits`. Those that a clerk can override come last.
-pub(super) async fn holds(
-    context: &Context,
-    id: OrderId,
-    exits: &[Exit],
-) -> Result<Vec<Hold>, Problem> {
+pub(super) async fn holds(context: &Context, id: OrderId, exits: &[Exit]) -> Result<Vec<Hold>, Problem> {
     if exits.is_empty() {
         return Ok(Vec::new());
     }
@@ -42,16 +38,12 @@ pub(super) async fn holds(
     }
     let now = context.live().backend.now();
     let is_awaited = |at| u128::from(now.since_ms(at)) <= payments::WEBHOOK_WITHIN.as_millis();
-    if let Some(payment) = payments
-        .all()
-        .find(|it| it.crossed_call.is_some_and(is_awaited))
-    {
+    if let Some(payment) = payments.all().find(|it| it.crossed_call.is_some_and(is_awaited)) {
         add(HoldReason::CrossedRefund, payment.order);
     }
     let own = context.read(id.home(), |ledger, _| {
         let order = ledger.order(id)?;
-        let is_unsettled =
-            ledger.open_claims(order).is_positive() && ledger.excess_refunds(id).is_positive();
+        let is_unsettled = ledger.open_claims(order).is_positive() && ledger.excess_refunds(id).is_positive();
         Some((order.event, ledger.has_unknown_refund(id), is_unsettled))
     })?;
     if let Some((event, is_unknown, is_unsettled)) = own {
@@ -69,10 +61,7 @@ pub(super) async fn holds(
     }
     // The provider does not say which tickets a dispute is about, so a holder is refused even if other tickets bear it.
     let is_holder = exits.contains(&Exit::HolderClaim);
-    let disputed = payments
-        .origins
-        .iter()
-        .find(|it| is_holder && it.is_disputed);
+    let disputed = payments.origins.iter().find(|it| is_holder && it.is_disputed);
     if let Some(payment) = payments.all().find(|it| it.may_lack_money).or(disputed) {
         add(HoldReason::Dispute, payment.order);
     }
@@ -102,8 +91,7 @@ pub(super) fn in_cluster(context: &Context, payments: &Payments) -> Result<Vec<H
         // A repaired shard lacks payouts and reversals until it has been compared with the bank records.
         let repairs = catalogue.repairs();
         let mut shards = payments.all().map(|it| it.order.home());
-        let is_repairing =
-            repairs.is_running && shards.any(|it| repairs.generations.contains_key(&it));
+        let is_repairing = repairs.is_running && shards.any(|it| repairs.generations.contains_key(&it));
         let lacks_report = unread.iter().any(|it| !catalogue.is_account_reconciled(it));
         [
             (HoldReason::ShopClosed, catalogue.is_closed()),

@@ -39,14 +39,9 @@ impl Hold {
 pub(super) fn closes(reason: HoldReason, exit: Exit) -> bool {
     use Exit::{Call, Conversion, HolderClaim, Online, Transfer};
     match reason {
-        HoldReason::ShopClosed
-        | HoldReason::Repair
-        | HoldReason::Suspension
-        | HoldReason::RestoreDecision => true,
+        HoldReason::ShopClosed | HoldReason::Repair | HoldReason::Suspension | HoldReason::RestoreDecision => true,
         HoldReason::Upgrade => matches!(exit, Call | Conversion | Online),
-        HoldReason::SettlementReport | HoldReason::UnsettledRefund | HoldReason::CrossedRefund => {
-            exit.is_at_once()
-        }
+        HoldReason::SettlementReport | HoldReason::UnsettledRefund | HoldReason::CrossedRefund => exit.is_at_once(),
         HoldReason::Dispute => matches!(exit, HolderClaim | Transfer | Online),
         HoldReason::Overdrawn => exit.is_payout(),
         HoldReason::UnknownRefund => exit == Online,

@@ -41,11 +41,7 @@ use crate::payment_notices::read_payment;
 ///
 /// # Errors
 /// The refusal of a hold, the ledger's rejection if it is foreseeable, or `PAYMENT_PROVIDER_UNAVAILABLE`. The outflow has not happened.
-pub fn check(
-    context: &Context,
-    order: OrderId,
-    outflow: Outflow,
-) -> BoxFuture<'_, Result<Cleared, Problem>> {
+pub fn check(context: &Context, order: OrderId, outflow: Outflow) -> BoxFuture<'_, Result<Cleared, Problem>> {
     Box::pin(async move {
         let exits = outflow.exits(context, order)?;
         let mut holds = Vec::new();
@@ -68,21 +64,12 @@ pub fn check(
 }
 
 /// The decision of [`check`] by what is recorded now. It calls no provider, and so clears nothing.
-pub fn preview(
-    context: &Context,
-    order: OrderId,
-    outflow: Outflow,
-) -> BoxFuture<'_, Result<Outflow, Problem>> {
+pub fn preview(context: &Context, order: OrderId, outflow: Outflow) -> BoxFuture<'_, Result<Outflow, Problem>> {
     Box::pin(decide(context, order, outflow, Vec::new()))
 }
 
 /// `holds` have prevented a read of the provider, and so apply even if they have ended since.
-async fn decide(
-    context: &Context,
-    order: OrderId,
-    outflow: Outflow,
-    mut holds: Vec<Hold>,
-) -> Result<Outflow, Problem> {
+async fn decide(context: &Context, order: OrderId, outflow: Outflow, mut holds: Vec<Hold>) -> Result<Outflow, Problem> {
     let exits = outflow.exits(context, order)?;
     holds.retain(|hold| hold.closes_any(&exits));
     holds.extend(find::holds(context, order, &exits).await?);

@@ -4,9 +4,7 @@ use api_types::debts::HoldReason;
 use api_types::orders::Price;
 use api_types::problem::{Code, Problem};
 use base::{Context, rejections};
-use ledger::command::{
-    ExchangeTickets, MoveTickets, MovedPrice, OfficeRefund, PayOut, RefundScope, Resale,
-};
+use ledger::command::{ExchangeTickets, MoveTickets, MovedPrice, OfficeRefund, PayOut, RefundScope, Resale};
 use ledger::credit::Credit;
 use ledger::journal::{Posting, Totals};
 use ledger::office::OfficeWay;
@@ -73,15 +71,7 @@ impl Cleared {
                 credit,
                 holder: Some(holder),
             },
-            Outflow::Listing {
-                ticket,
-                holder,
-                resale,
-            } => Command::ResellTicket {
-                ticket,
-                holder,
-                resale,
-            },
+            Outflow::Listing { ticket, holder, resale } => Command::ResellTicket { ticket, holder, resale },
             Outflow::Move(moved) => Command::MoveTickets(Box::new(moved)),
             Outflow::Exchange(exchange) => Command::ExchangeTickets(exchange),
         }
@@ -132,9 +122,7 @@ impl Outflow {
     pub(super) fn exits(&self, context: &Context, id: OrderId) -> Result<Vec<Exit>, Problem> {
         let exits = context.read(id.home(), |ledger, _| self.exits_in(ledger, id))?;
         exits.map_err(|why| match (self, why) {
-            (Self::Payout { .. }, Rejection::PriceChanged { price }) => {
-                changed_amount(context, id, price)
-            }
+            (Self::Payout { .. }, Rejection::PriceChanged { price }) => changed_amount(context, id, price),
             // The order is not paid.
             (Self::Payout { .. }, Rejection::RefundImpossible | Rejection::OrderClosed { .. }) => {
                 rejections::problem(Rejection::NothingOwed)
@@ -176,12 +164,9 @@ impl Outflow {
                 exits.push(Exit::Claim);
                 exits.extend(open_exits(ledger, id).into_iter().map(by_hand));
             }
-            Self::Return {
-                tickets, credit, ..
-            } => {
+            Self::Return { tickets, credit, .. } => {
                 // A replica that lacks the order cannot tell that the request is a repetition.
-                let paid =
-                    order.map(|it| it.is_paid() && it.tickets().any(|it| tickets.contains(&it)));
+                let paid = order.map(|it| it.is_paid() && it.tickets().any(|it| tickets.contains(&it)));
                 if paid != Some(false) {
                     exits.push(Exit::HolderClaim);
                     let has_credit = credit.is_some_and(|it| it.amount.is_positive());
@@ -213,12 +198,10 @@ impl Outflow {
     /// What may be carried out under `holds`, each of which closes one of its `exits`.
     pub(super) fn under(mut self, mut holds: Vec<Hold>, exits: &[Exit]) -> Result<Self, Problem> {
         if let Self::Payout {
-            despite_dispute: true,
-            ..
+            despite_dispute: true, ..
         }
         | Self::PaidOtherwise {
-            despite_dispute: true,
-            ..
+            despite_dispute: true, ..
         } = self
         {
             holds.retain(|hold| !hold.reason.can_be_overridden());
@@ -234,8 +217,7 @@ impl Outflow {
             (_, None) => {}
             (Self::Refund(refund), Some(_)) => refund.pay_out = false,
             (Self::Move(_) | Self::Exchange(_), Some(hold)) => {
-                let detail =
-                    "the difference cannot be paid out now; send `pay_out: false` to record a debt";
+                let detail = "the difference cannot be paid out now; send `pay_out: false` to record a debt";
                 let problem = hold.problem();
                 let code = problem.code();
                 return Err(problem.restated(code, detail).at("pay_out"));

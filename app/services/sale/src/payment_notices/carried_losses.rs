@@ -16,9 +16,7 @@ use super::location::Location;
 use super::reading::report_unpaid_credit;
 use super::{propose, send_again};
 use crate::checkout::credit::gather_granted;
-use crate::orders::origin::{
-    Loss, carried_money, disputed_exchanges, later_exchanges, misplaced_dispute, read_order,
-};
+use crate::orders::origin::{Loss, carried_money, disputed_exchanges, later_exchanges, misplaced_dispute, read_order};
 use crate::orders::overdrawn::changed_claims;
 
 /// The most attempts to record a chargeback or a similar loss in one order. An attempt has to be repeated if a concurrent message of the
@@ -83,9 +81,7 @@ pub fn claim_spent_credit(context: &Context, id: OrderId) -> BoxFuture<'_, Resul
 
 fn carry_from(live: &Context, event: EventId, id: OrderId) -> BoxFuture<'_, Result<(), Problem>> {
     Box::pin(async move {
-        let read = |ledger: &Ledger, order: &Order| {
-            (later_exchanges(order), disputed_exchanges(ledger, order))
-        };
+        let read = |ledger: &Ledger, order: &Order| (later_exchanges(order), disputed_exchanges(ledger, order));
         let (links, disputed) = read_order(live, event, id, read).await?.unwrap_or_default();
         for _ in 0..TRIES_MAX {
             for &link in &links {
@@ -103,12 +99,7 @@ fn carry_from(live: &Context, event: EventId, id: OrderId) -> BoxFuture<'_, Resu
 
 /// Redistributes an order's chargebacks between the order and the new orders for which its tickets were exchanged (`links`), if the
 /// recorded distribution is out of date. Returns `true` if a command was proposed for that, and `false` if no change was needed.
-async fn divide_again(
-    live: &Context,
-    event: EventId,
-    order: OrderId,
-    links: &[ExchangeLink],
-) -> Result<bool, Problem> {
+async fn divide_again(live: &Context, event: EventId, order: OrderId, links: &[ExchangeLink]) -> Result<bool, Problem> {
     let Some(carried) = misplaced_dispute(live, event, order, links).await? else {
         return Ok(false);
     };
@@ -129,21 +120,13 @@ async fn divide_again(
     Ok(true)
 }
 
-async fn carry_along(
-    live: &Context,
-    event: EventId,
-    from: OrderId,
-    link: ExchangeLink,
-) -> Result<(), Problem> {
+async fn carry_along(live: &Context, event: EventId, from: OrderId, link: ExchangeLink) -> Result<(), Problem> {
     let order = link.order;
     for _ in 0..TRIES_MAX {
         let known = read_order(live, link.event, order, |_, it| it.exchanged_from()).await?;
         let stated = read_order(live, event, from, |ledger, old| {
             let loss = old.later_exchanges().find(|it| it.order == order)?.loss;
-            let reason = ledger
-                .disputes_of(from)
-                .last()
-                .map(|it| it.reason.as_str().to_owned());
+            let reason = ledger.disputes_of(from).last().map(|it| it.reason.as_str().to_owned());
             Some((loss, reason.unwrap_or_default()))
         });
         let (Some(known), Some((loss, reason))) = (known.flatten(), stated.await?.flatten()) else {

@@ -15,11 +15,7 @@ use crate::orders::origin::{Loss, carried_money};
 
 /// Records a payment dispute that the payment provider has reported. If the ledger cannot record the dispute, raises an alarm so that an
 /// operator learns that the journal lacks it.
-pub(super) async fn follow(
-    context: &Context,
-    account: &Account,
-    notice: DisputeNotice,
-) -> Result<(), Problem> {
+pub(super) async fn follow(context: &Context, account: &Account, notice: DisputeNotice) -> Result<(), Problem> {
     let DisputeNotice {
         reference,
         origin,
@@ -109,11 +105,7 @@ pub async fn current_dispute(
 }
 
 /// Reads the ledger's record of a dispute after the local replica has caught up; `None` if the dispute is not recorded.
-pub async fn recorded_dispute(
-    context: &Context,
-    order: OrderId,
-    id: &str,
-) -> Result<Option<RecordedDispute>, Problem> {
+pub async fn recorded_dispute(context: &Context, order: OrderId, id: &str) -> Result<Option<RecordedDispute>, Problem> {
     let (home, deadline) = (order.home(), context.config.limits.deadline);
     context.backend.catch_up(home, deadline).await?;
     context.read(home, |ledger, _| ledger.dispute(order, id).cloned())
@@ -176,9 +168,7 @@ async fn record(
         Err(Rejection::OrderInPayment) => Err(send_again()),
         Err(_) => match recorded_dispute(context, order, &dispute.id).await? {
             // A concurrent report was recorded first. Only the provider knows which of the two is newer.
-            Some(other) if other.reports != reports && !dispute.is_recorded_as(&other) => {
-                Err(send_again())
-            }
+            Some(other) if other.reports != reports && !dispute.is_recorded_as(&other) => Err(send_again()),
             other => Ok(other.is_some()),
         },
     }

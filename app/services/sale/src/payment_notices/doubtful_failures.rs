@@ -13,8 +13,8 @@ use base::Context;
 use ledger::payments::{RecordSuspension, Suspension, SuspensionCause};
 use ledger::{Command, Ledger, Money, OrderId, Timestamp};
 use payments::{
-    Account, EventKind, ListedFailure, ListedPayment, MovementHistory, PaymentPage, ProviderEvent,
-    SuspensionNotice, refunded_sum,
+    Account, EventKind, ListedFailure, ListedPayment, MovementHistory, PaymentPage, ProviderEvent, SuspensionNotice,
+    refunded_sum,
 };
 use tokio::time::Instant;
 
@@ -127,17 +127,12 @@ impl DoubtWorker {
         for (name, doubts) in doubts_by_account(context) {
             let account = context.accounts.get(&name);
             let delay = account.and_then(|it| it.gateway.terms().list_delay);
-            let schedule = self
-                .accounts
-                .entry(name.clone())
-                .or_insert_with(|| Schedule {
-                    doubts: Vec::new(),
-                    changed_at: Instant::now(),
-                    read_at: None,
-                });
-            let current = doubts
-                .iter()
-                .map(|it| (it.order, it.suspension.reported_at));
+            let schedule = self.accounts.entry(name.clone()).or_insert_with(|| Schedule {
+                doubts: Vec::new(),
+                changed_at: Instant::now(),
+                read_at: None,
+            });
+            let current = doubts.iter().map(|it| (it.order, it.suspension.reported_at));
             let current: Vec<_> = current.collect();
             if current != schedule.doubts {
                 (schedule.doubts, schedule.changed_at) = (current, Instant::now());
@@ -162,11 +157,7 @@ impl DoubtWorker {
 async fn decide_by_reports(context: &Context, account: &Account, doubts: Vec<Doubt>) {
     let page = account.gateway.list(Timestamp(0), None).await;
     if let Err(why) = &page {
-        tracing::warn!(
-            account = account.name,
-            why,
-            "the settlement reports cannot be read"
-        );
+        tracing::warn!(account = account.name, why, "the settlement reports cannot be read");
     }
     for doubt in doubts {
         let verdict = page.as_ref().ok().and_then(|it| doubt.verdict(it));
@@ -185,10 +176,7 @@ impl Doubt {
     pub async fn find(context: &Context, order: OrderId, id: &str) -> Result<Self, Problem> {
         let home = order.home();
         if !context.has_shard(home).await? {
-            return Err(Problem::new(
-                Code::ORDER_UNKNOWN,
-                "no order of this cluster",
-            ));
+            return Err(Problem::new(Code::ORDER_UNKNOWN, "no order of this cluster"));
         }
         let deadline = context.config.limits.deadline;
         context.backend.catch_up(home, deadline).await?;
@@ -198,9 +186,7 @@ impl Doubt {
             return Ok(found.swap_remove(at));
         }
         let detail = match Vec::from_iter(found.iter().map(Self::id)).join(", ") {
-            ids if ids.is_empty() => {
-                "no capture or refund of this order waits for a decision".to_owned()
-            }
+            ids if ids.is_empty() => "no capture or refund of this order waits for a decision".to_owned(),
             ids => {
                 format!("only these captures or refunds of the order wait for a decision: {ids}")
             }
@@ -251,8 +237,7 @@ impl Doubt {
         let is_capture = suspension.cause == SuspensionCause::CaptureFailed;
         let is_own = |it: &&ListedFailure| {
             let has_amount = it.id.is_empty() && it.amount == suspension.amount;
-            it.cause == suspension.cause
-                && (is_capture || it.id == suspension.id.as_str() || has_amount)
+            it.cause == suspension.cause && (is_capture || it.id == suspension.id.as_str() || has_amount)
         };
         let mut failures = payment.settlement.as_ref()?.failures.iter().filter(is_own);
         let has_failed = failures.clone().any(|it| it.repeated_at.is_none());
@@ -298,17 +283,10 @@ impl Doubt {
 
     /// Records whether the capture or refund has really failed, and ends the payment's suspension. The command carries the time of the
     /// latest known webhook, so the ledger ignores it if a later webhook has arrived.
-    async fn record(
-        &self,
-        context: &Context,
-        account: &Account,
-        verdict: Verdict,
-    ) -> Result<(), Problem> {
+    async fn record(&self, context: &Context, account: &Account, verdict: Verdict) -> Result<(), Problem> {
         let (order, failure) = (self.order, &self.failure);
         let kind = match (verdict, self.suspension.cause) {
-            (Verdict::Repeated, SuspensionCause::CaptureFailed) => EventKind::Captured {
-                is_repetition: true,
-            },
+            (Verdict::Repeated, SuspensionCause::CaptureFailed) => EventKind::Captured { is_repetition: true },
             (Verdict::Repeated, _) => EventKind::Refunded {
                 is_reversal: false,
                 is_repetition: true,
@@ -346,10 +324,7 @@ impl Doubt {
             return Ok(false);
         }
         let (home, deadline) = (self.order.home(), context.config.limits.deadline);
-        context
-            .backend
-            .propose(home, Command::Tick, deadline)
-            .await?;
+        context.backend.propose(home, Command::Tick, deadline).await?;
         context.backend.catch_up(home, deadline).await?;
         context.read(home, |ledger, _| is_old(&self.suspension, ledger.now()))
     }

@@ -34,11 +34,7 @@ pub(super) enum Progress {
 ///
 /// # Errors
 /// The event may be recorded in part, and has to be applied again.
-pub(super) async fn apply(
-    context: &Context,
-    account: &Account,
-    event: &ProviderEvent,
-) -> Result<Progress, Problem> {
+pub(super) async fn apply(context: &Context, account: &Account, event: &ProviderEvent) -> Result<Progress, Problem> {
     let Some(order) = find_order(context, event).await? else {
         return Ok(Progress::Unmatched);
     };
@@ -120,9 +116,7 @@ async fn find_order(context: &Context, event: &ProviderEvent) -> Result<Option<O
         _ => return search(context, &event.payment).await?.conclusive(),
     };
     let home = hinted.home();
-    let has_payment = |context: &Context| {
-        context.read(home, |ledger, _| event.attempt_in(ledger, hinted).is_some())
-    };
+    let has_payment = |context: &Context| context.read(home, |ledger, _| event.attempt_in(ledger, hinted).is_some());
     if matches!(event.kind, EventKind::Authorized { .. }) || has_payment(context)? {
         return Ok(Some(hinted));
     }
@@ -134,10 +128,7 @@ async fn find_order(context: &Context, event: &ProviderEvent) -> Result<Option<O
         return Ok(Some(hinted));
     }
     location.confirm()?;
-    Ok(search(context, &event.payment)
-        .await?
-        .found
-        .or(Some(hinted)))
+    Ok(search(context, &event.payment).await?.found.or(Some(hinted)))
 }
 
 /// The result of searching all shards for the order of a payment. The archive is not searched.

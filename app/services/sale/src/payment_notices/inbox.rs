@@ -61,9 +61,7 @@ pub(super) async fn apply_or_store(
             Ok(())
         }
         Ok(Progress::AwaitsRepetition) => {
-            let alarm = event.alarm(
-                "has not returned a payment without a sale; the provider or Usher will retry it",
-            );
+            let alarm = event.alarm("has not returned a payment without a sale; the provider or Usher will retry it");
             follow(context, account, alarm).await?;
             store(context, account, event).await
         }
@@ -99,8 +97,7 @@ async fn change_inbox(context: &Context, command: CatalogueCommand) -> Result<()
 /// Returns the items of the local replica's inbox, oldest first, each with its event. The event is `None` if only a newer release can read
 /// it.
 pub(super) fn stored_events(context: &Context) -> Vec<(Arc<InboxItem>, Option<ProviderEvent>)> {
-    let mut items: Vec<Arc<InboxItem>> =
-        read_catalogue(&*context.backend, |it| it.inbox().cloned().collect());
+    let mut items: Vec<Arc<InboxItem>> = read_catalogue(&*context.backend, |it| it.inbox().cloned().collect());
     items.sort_by_key(|it| it.received_at);
     let with_event = |item: Arc<InboxItem>| {
         let event = serde_json::from_slice(&item.content).ok();

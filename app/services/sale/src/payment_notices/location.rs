@@ -38,9 +38,7 @@ impl Location {
         })?;
         let event = match event {
             // The archive's slice of the ledger has no archive marks, so the mark is read from the live shard.
-            Some((event, _)) if context.is_archive() => {
-                Some((event, live.read(home, |it, _| it.archive_mark(event))?))
-            }
+            Some((event, _)) if context.is_archive() => Some((event, live.read(home, |it, _| it.archive_mark(event))?)),
             event => event,
         };
         Ok(Self {
@@ -70,9 +68,7 @@ impl Location {
         let live = self.context.live();
         let has_stayed = live.read(self.order.home(), |ledger, _| match self.event {
             // The context follows the event through a restore, but not into the next file.
-            Some((event, mark)) if self.context.is_archive() => {
-                seal(ledger.archive_mark(event)) == seal(mark)
-            }
+            Some((event, mark)) if self.context.is_archive() => seal(ledger.archive_mark(event)) == seal(mark),
             Some((event, mark)) => ledger.archive_mark(event) == mark,
             None => ledger.drops() == self.drops,
         })?;

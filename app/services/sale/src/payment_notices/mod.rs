@@ -32,8 +32,8 @@ use http::HeaderMap;
 use ledger::payments::{AttemptKey, PaymentRef, PaymentResult, PaymentStep, RecordRefunds};
 use ledger::{Command, Money, OrderId, Outcome, Rejection};
 use payments::{
-    Account, AttemptName, Notice, NoticeRequest, PaymentNotice, PaymentOrigin, ProviderState,
-    ResultNotice, attempt_of_key, step_name,
+    Account, AttemptName, Notice, NoticeRequest, PaymentNotice, PaymentOrigin, ProviderState, ResultNotice,
+    attempt_of_key, step_name,
 };
 
 use location::Location;
@@ -57,12 +57,7 @@ const REFERENCE_BYTES_MAX: usize = ledger::limits::PROVIDER_REFERENCE_BYTES_MAX;
 ///
 /// # Errors
 /// `WEBHOOK_INVALID` for a wrong signature or content. After any other error the provider has to send it again.
-pub async fn receive(
-    context: &Context,
-    account: &Account,
-    headers: &HeaderMap,
-    body: &[u8],
-) -> Result<(), Problem> {
+pub async fn receive(context: &Context, account: &Account, headers: &HeaderMap, body: &[u8]) -> Result<(), Problem> {
     let notices = account.gateway.read_notices(NoticeRequest {
         headers,
         body,
@@ -89,9 +84,7 @@ pub async fn receive(
     let deadline = tokio::time::Instant::now() + inbox::APPLY_WITHIN;
     for notice in notices {
         let followed = match notice {
-            Notice::Event(event) => {
-                Box::pin(inbox::apply_or_store(context, account, &event, deadline)).await
-            }
+            Notice::Event(event) => Box::pin(inbox::apply_or_store(context, account, &event, deadline)).await,
             notice => Box::pin(follow(context, account, notice)).await,
         };
         outcome = outcome.and(followed);
@@ -105,11 +98,7 @@ fn alarm_if_unrecordable(context: &Context, account: &Account, problem: &Problem
     let is_invalid = problem.code() == Code::WEBHOOK_INVALID;
     if is_invalid {
         context.metrics.payments.count_alarm();
-        tracing::error!(
-            account = account.name,
-            ?problem,
-            "a signed webhook cannot be recorded"
-        );
+        tracing::error!(account = account.name, ?problem, "a signed webhook cannot be recorded");
     }
     is_invalid
 }
@@ -180,11 +169,7 @@ pub async fn record_result(context: &Context, notice: &ResultNotice) -> Result<(
     location.confirm()
 }
 
-async fn record_payment(
-    context: &Context,
-    account: &Account,
-    notice: &PaymentNotice,
-) -> Result<(), Problem> {
+async fn record_payment(context: &Context, account: &Account, notice: &PaymentNotice) -> Result<(), Problem> {
     if notice.payment.reference.len() > REFERENCE_BYTES_MAX {
         return Err(invalid("reference"));
     }
@@ -256,12 +241,7 @@ struct NamedAttempt {
 impl NamedAttempt {
     /// Identifies the payment attempt that a provider's notice is about, from the notice's order id and idempotency key. The attempt's
     /// number is normally derived from `key`; `attempt` is the fallback.
-    async fn find(
-        context: &Context,
-        order: &str,
-        key: &str,
-        attempt: Option<u8>,
-    ) -> Result<Self, Problem> {
+    async fn find(context: &Context, order: &str, key: &str, attempt: Option<u8>) -> Result<Self, Problem> {
         let order = text::parse_order(order).ok_or_else(|| invalid("order"))?;
         if !context.has_shard(order.home()).await? {
             let detail = "no order of this cluster";
@@ -329,12 +309,7 @@ impl NamedAttempt {
     /// Whether the provider's payment id `reference` differs from the id that the ledger has recorded for this payment attempt. That
     /// happens when a buyer pays twice on the provider's hosted page. The check is made only for providers that offer no lookup of
     /// payments; for all others the result is `false`.
-    fn is_other_payment(
-        &self,
-        context: &Context,
-        account: &Account,
-        reference: &PaymentRef,
-    ) -> Result<bool, Problem> {
+    fn is_other_payment(&self, context: &Context, account: &Account, reference: &PaymentRef) -> Result<bool, Problem> {
         context.read(self.order.home(), |ledger, _| {
             !account.gateway.terms().can_look_up && ledger.is_other_payment(self.key(), reference)
         })
@@ -366,11 +341,7 @@ fn invalid(field: &'static str) -> Problem {
 
 /// Checks that the price in a notice is the payment's original price, and raises the alarm if it is not. Refunds do not change that price:
 /// after a refund of 30 EUR, the notice of a payment of 100 still has to state 100.
-fn check_price(
-    context: &Context,
-    named: &NamedAttempt,
-    price: Option<&(Money, String)>,
-) -> Result<(), Problem> {
+fn check_price(context: &Context, named: &NamedAttempt, price: Option<&(Money, String)>) -> Result<(), Problem> {
     let Some((amount, currency)) = price else {
         return Ok(());
     };
@@ -396,14 +367,9 @@ fn check_price(
 /// The content may not be in the log, and the notice has to be sent again.
 async fn propose(context: &Context, order: OrderId, command: Command) -> Result<Outcome, Problem> {
     let deadline = context.config.limits.deadline;
-    let committed = context
-        .backend
-        .propose(order.home(), command, deadline)
-        .await;
+    let committed = context.backend.propose(order.home(), command, deadline).await;
     match committed.map(|committed| committed.outcome) {
-        Ok(Err(Rejection::Overloaded | Rejection::RefundsMax)) => {
-            Err(Problem::new(Code::OVERLOADED, SEND_AGAIN))
-        }
+        Ok(Err(Rejection::Overloaded | Rejection::RefundsMax)) => Err(Problem::new(Code::OVERLOADED, SEND_AGAIN)),
         Ok(Err(Rejection::EventSealed | Rejection::OrderMayBeArchived)) => Err(send_again()),
         Ok(Err(rejection)) => {
             // The leader may have dropped the order's event. `Location::confirm` sees that in a current replica.
@@ -432,8 +398,8 @@ async fn is_recorded_soon(
     if is_recorded()? {
         return Ok(true);
     }
-    let repeats_an_answer = matches!(step, PaymentStep::Authorize | PaymentStep::Capture)
-        && matches!(result, PaymentResult::Done { .. });
+    let repeats_an_answer =
+        matches!(step, PaymentStep::Authorize | PaymentStep::Capture) && matches!(result, PaymentResult::Done { .. });
     if repeats_an_answer {
         tokio::time::sleep(WORKER_RECORDS_WITHIN).await;
     }

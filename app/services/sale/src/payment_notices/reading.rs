@@ -10,8 +10,8 @@ use catalogue::text;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use ledger::payments::{
-    AttemptState, DisputeStatus, PaymentKind, PaymentRef, PaymentResult, PaymentStep,
-    RecordRefunds, Refund, RefundStatus,
+    AttemptState, DisputeStatus, PaymentKind, PaymentRef, PaymentResult, PaymentStep, RecordRefunds, Refund,
+    RefundStatus,
 };
 use ledger::{Command, Money, OrderId, Rejection, version};
 use payments::{Account, AccountMode, PaymentOrigin, PaymentReading, RetryTerms};
@@ -31,10 +31,7 @@ pub fn read_payment(context: &Context, order: OrderId) -> BoxFuture<'_, Result<(
         let location = locate(context, order).await?;
         let located = &location.context;
         let payment = located.read(order.home(), |it, _| {
-            Some((
-                it.online_payment(order)?.clone(),
-                it.is_test_order(it.order(order)?),
-            ))
+            Some((it.online_payment(order)?.clone(), it.is_test_order(it.order(order)?)))
         })?;
         let Some((payment, is_test)) = payment else {
             return location.confirm();
@@ -82,10 +79,7 @@ pub fn read_listed_payment<'a>(
 ///
 /// # Errors
 /// The call has to be repeated.
-pub fn record_refunds(
-    context: &Context,
-    report: RecordRefunds,
-) -> BoxFuture<'_, Result<(), Problem>> {
+pub fn record_refunds(context: &Context, report: RecordRefunds) -> BoxFuture<'_, Result<(), Problem>> {
     async move {
         let location = locate(context, report.order).await?;
         record_in(&location.context, report).await?;
@@ -98,10 +92,7 @@ pub fn record_refunds(
 ///
 /// # Errors
 /// The call has to be repeated.
-pub(crate) fn reverse_test_chargebacks(
-    context: &Context,
-    order: OrderId,
-) -> BoxFuture<'_, Result<(), Problem>> {
+pub(crate) fn reverse_test_chargebacks(context: &Context, order: OrderId) -> BoxFuture<'_, Result<(), Problem>> {
     async move {
         let location = locate(context, order).await?;
         let found = location.context.read(order.home(), |ledger, _| {
@@ -187,11 +178,7 @@ fn report_of(order: OrderId, payment: &PaymentRef) -> RecordRefunds {
     }
 }
 
-async fn ask(
-    account: &Account,
-    order: OrderId,
-    reference: &PaymentRef,
-) -> Result<PaymentReading, Problem> {
+async fn ask(account: &Account, order: OrderId, reference: &PaymentRef) -> Result<PaymentReading, Problem> {
     let id = text::id(order.0);
     let reading = account.gateway.read_payment(&id, reference).await;
     reading.map_err(|why| {
@@ -222,21 +209,12 @@ pub(super) async fn read_sale(
     })?;
     let (named, payment, known) = sale.ok_or_else(send_again)?;
     let mut reading = ask(account, order, reference).await?;
-    for bounce in reading
-        .disputes
-        .iter_mut()
-        .filter(|it| *reference == *it.id)
-    {
+    for bounce in reading.disputes.iter_mut().filter(|it| *reference == *it.id) {
         bounce.id = payment.to_string();
     }
     let terms = RetryTerms {
-        is_disputed: reading
-            .disputes
-            .iter()
-            .any(|it| it.status != DisputeStatus::Won),
-        is_unreconciled: !read_catalogue(&*context.backend, |it| {
-            it.is_account_reconciled(&account.name)
-        }),
+        is_disputed: reading.disputes.iter().any(|it| it.status != DisputeStatus::Won),
+        is_unreconciled: !read_catalogue(&*context.backend, |it| it.is_account_reconciled(&account.name)),
         now: context.backend.now(),
     };
     let refunds = reading.refunds.iter();
@@ -283,17 +261,10 @@ async fn raise_alarms(context: &Context, order: OrderId, before: &[Refund]) -> R
     report_unpaid_credit(context, order).await?;
     let (refunds, is_paid, excess) = context.read(order.home(), |it, _| {
         let is_paid = it.order(order).is_some_and(|it| it.is_paid());
-        (
-            it.refunds_of(order).into_owned(),
-            is_paid,
-            it.excess_refunds(order),
-        )
+        (it.refunds_of(order).into_owned(), is_paid, it.excess_refunds(order))
     })?;
     for refund in refunds.iter().filter(|it| !it.id.is_empty()) {
-        let known = before
-            .iter()
-            .find(|it| it.id == refund.id)
-            .map(|it| it.status);
+        let known = before.iter().find(|it| it.id == refund.id).map(|it| it.status);
         let what = match (known, refund.status) {
             (Some(RefundStatus::Failed), RefundStatus::Failed) => continue,
             (_, RefundStatus::Failed) => "a refund has failed",
@@ -315,9 +286,7 @@ async fn raise_alarms(context: &Context, order: OrderId, before: &[Refund]) -> R
 pub async fn report_unpaid_credit(context: &Context, order: OrderId) -> Result<(), Problem> {
     catch_up(context, order).await?;
     let amount = context.read(order.home(), |ledger, _| {
-        ledger
-            .order(order)
-            .map_or(Money::ZERO, |it| ledger.unpaid_credit(it))
+        ledger.order(order).map_or(Money::ZERO, |it| ledger.unpaid_credit(it))
     })?;
     if amount.is_positive() {
         context.metrics.payments.count_alarm();
@@ -336,13 +305,9 @@ async fn read_return(
     let context = &location.context;
     // The ledger is read first, so that the provider's answer is not older than the attempt's state.
     let known = context.read(order.home(), |ledger, _| {
-        let numbers = PaymentKind::Unclaimed
-            .numbers()
-            .chain(PaymentKind::Checkout.numbers());
+        let numbers = PaymentKind::Unclaimed.numbers().chain(PaymentKind::Checkout.numbers());
         let mut attempts = numbers.filter_map(|number| ledger.attempt(order, number));
-        attempts
-            .find(|it| it.reference.is_same_payment(reference))
-            .cloned()
+        attempts.find(|it| it.reference.is_same_payment(reference)).cloned()
     })?;
     let reading = ask(account, order, reference).await?;
     let mut refunds = reading.refunds.iter();
@@ -351,12 +316,7 @@ async fn read_return(
         return Ok(());
     };
     let command = match (known, failed.attempt(&context.config.cluster, order)) {
-        (Some(known), _)
-            if matches!(
-                known.state,
-                AttemptState::Refunded | AttemptState::RefundAccepted
-            ) =>
-        {
+        (Some(known), _) if matches!(known.state, AttemptState::Refunded | AttemptState::RefundAccepted) => {
             Command::RecordRefund {
                 order,
                 attempt: known.number,

@@ -79,9 +79,8 @@ pub(super) fn is_old(suspension: &Suspension, now: Timestamp) -> bool {
 
 fn expired(ledger: &Ledger, now: Timestamp) -> Vec<(OrderId, ProviderEvent)> {
     let open = ledger.open_suspensions();
-    let old = open.filter(|(order, it)| {
-        is_old(it, now) && !MovementHistory::of(ledger, *order, it.id.as_str()).is_doubtful()
-    });
+    let old = open
+        .filter(|(order, it)| is_old(it, now) && !MovementHistory::of(ledger, *order, it.id.as_str()).is_doubtful());
     let events = old.filter_map(|(order, suspension)| {
         let payment = ledger.attempt(order, ledger.order(order)?.attempts)?;
         Some((order, ProviderEvent::of_expired(suspension, payment)?))

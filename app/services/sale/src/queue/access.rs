@@ -39,12 +39,7 @@ pub fn hash_of_person(key: &[u8; 16], person: BuyerId) -> u64 {
 pub fn hash_of_member(key: &[u8; 16], number: u64, check: u64) -> u64 {
     hash(
         key,
-        &[
-            &b"/"[..],
-            &number.to_be_bytes()[..],
-            &check.to_be_bytes()[..],
-        ]
-        .concat(),
+        &[&b"/"[..], &number.to_be_bytes()[..], &check.to_be_bytes()[..]].concat(),
     )
 }
 
@@ -59,9 +54,7 @@ pub fn hash_of_check(key: &[u8; 16], value: &str) -> u64 {
 /// The keyed hash under which an access list stores a code, a member number or a person. The hash is never 0, because it also serves as the
 /// number of an access code, and the ledger refuses the number 0.
 fn hash(key: &[u8; 16], bytes: &[u8]) -> u64 {
-    let hash = Sha256::new()
-        .chain_update(b"usher access 1")
-        .chain_update(key);
+    let hash = Sha256::new().chain_update(b"usher access 1").chain_update(key);
     (text::id_of(hash.chain_update(bytes).finalize().into()) as u64).max(1)
 }
 
@@ -105,8 +98,7 @@ impl LoadedAccess {
                 number.map(|number| Some(number.into()))
             }
             PhaseAccess::List {
-                kind: ListKind::Emails,
-                ..
+                kind: ListKind::Emails, ..
             } => None,
             PhaseAccess::List {
                 kind: ListKind::MemberNumbers,
@@ -131,8 +123,7 @@ impl LoadedAccess {
         let parts = gaps.map(|(at, _)| typed.split_at(at));
         let parts = parts.flat_map(|(left, right)| [(left, right), (right, left)]);
         let with_text = parts.map(|(text, check)| (number(text), hash_of_check(key, check)));
-        let mut pairs =
-            std::iter::once((number(typed), hash_of_person(key, person))).chain(with_text);
+        let mut pairs = std::iter::once((number(typed), hash_of_person(key, person))).chain(with_text);
         let found = pairs.find(|(number, check)| self.lists(hash_of_member(key, *number, *check)));
         found.map(|(number, _)| number)
     }
@@ -165,21 +156,10 @@ pub(super) async fn check(
             Err(Problem::new(Code::NOT_ON_LIST, detail))
         };
     }
-    let required = || {
-        Problem::new(
-            Code::PHASE_CODE_REQUIRED,
-            "join with your code or member number",
-        )
-        .at("code")
-    };
-    let typed = typed
-        .filter(|it| !it.trim().is_empty())
-        .ok_or_else(required)?;
+    let required = || Problem::new(Code::PHASE_CODE_REQUIRED, "join with your code or member number").at("code");
+    let typed = typed.filter(|it| !it.trim().is_empty()).ok_or_else(required)?;
     if typed.len() > TYPED_BYTES_MAX {
-        return Err(Problem::field(
-            "code",
-            format!("at most {TYPED_BYTES_MAX} bytes"),
-        ));
+        return Err(Problem::field("code", format!("at most {TYPED_BYTES_MAX} bytes")));
     }
     let loaded = LoadedAccess::load(context, access).await?;
     match CodeTries::of(caller).attempt(context, || loaded.find(typed, person))? {
@@ -197,10 +177,7 @@ async fn refusal(
 ) -> Result<Problem, Problem> {
     for phase in Members::of(&context.core()?, record).phases {
         if let Some(access) = &phase.details.access
-            && LoadedAccess::load(context, access)
-                .await?
-                .find(typed, person)
-                .is_some()
+            && LoadedAccess::load(context, access).await?.find(typed, person).is_some()
         {
             let detail = format!("this code is for the phase {:?}", phase.name);
             return Ok(Problem::new(Code::PHASE_CODE_OF_OTHER_PHASE, detail)
@@ -208,8 +185,5 @@ async fn refusal(
                 .with("phase", phase.name.clone()));
         }
     }
-    Ok(Problem::new(
-        Code::PHASE_CODE_UNKNOWN,
-        "this phase has no such code",
-    ))
+    Ok(Problem::new(Code::PHASE_CODE_UNKNOWN, "this phase has no such code"))
 }

@@ -13,8 +13,8 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
 use altcha::{
-    Challenge, ChallengeParameters, HmacAlgorithm, Payload, Solution, SolveChallengeOptions,
-    VerifySolutionOptions, sign_challenge, solve_challenge, verify_solution,
+    Challenge, ChallengeParameters, HmacAlgorithm, Payload, Solution, SolveChallengeOptions, VerifySolutionOptions,
+    sign_challenge, solve_challenge, verify_solution,
 };
 use api_types::problem::{Code, Problem};
 use base::config::ChallengeMode;
@@ -142,24 +142,15 @@ impl Challenges {
         entropy: &[u8; 36],
         now: Timestamp,
     ) -> Result<u32, Problem> {
-        let joins = self
-            .joins
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .count(now);
+        let joins = self.joins.lock().unwrap_or_else(PoisonError::into_inner).count(now);
         let excess = match self.mode {
             ChallengeMode::Always | ChallengeMode::Trivial => 1,
-            ChallengeMode::Off | ChallengeMode::Auto => {
-                joins / FREE_PER_S * u32::from(joins > FREE_PER_S)
-            }
+            ChallengeMode::Off | ChallengeMode::Auto => joins / FREE_PER_S * u32::from(joins > FREE_PER_S),
         };
         let (excess, detail) = if is_required {
             (excess.max(1), "solve the challenge, or wait a minute")
         } else {
-            (
-                excess,
-                "many people are joining; solve the challenge, or wait a minute",
-            )
+            (excess, "many people are joining; solve the challenge, or wait a minute")
         };
         let subjects = [Subject::joining(event, buyer)];
         self.demand(excess, detail, &subjects, solution, entropy, now)
@@ -183,9 +174,7 @@ impl Challenges {
             _ if excess == 0 => return Ok(first_number(entropy)),
             ChallengeMode::Off => return Ok(first_number(entropy)),
             ChallengeMode::Trivial => 1,
-            ChallengeMode::Always | ChallengeMode::Auto => {
-                ATTEMPTS.saturating_mul(excess).min(ATTEMPTS_MAX)
-            }
+            ChallengeMode::Always | ChallengeMode::Auto => ATTEMPTS.saturating_mul(excess).min(ATTEMPTS_MAX),
         };
         let problem = match solution.map(|solution| self.verify(subjects, solution, now)) {
             Some(Ok(number)) => return Ok(number),
@@ -207,13 +196,7 @@ impl Challenges {
     }
 
     #[doc(hidden)]
-    pub fn issue(
-        &self,
-        subject: &Subject,
-        attempts: u32,
-        entropy: &[u8; 36],
-        now: Timestamp,
-    ) -> Value {
+    pub fn issue(&self, subject: &Subject, attempts: u32, entropy: &[u8; 36], now: Timestamp) -> Value {
         let (nonce, salt) = entropy[4..].split_at(16);
         let mut parameters = ChallengeParameters {
             algorithm: ALGORITHM.to_owned(),
@@ -259,12 +242,7 @@ impl Challenges {
 
     /// Verifies the solution of a proof-of-work challenge. Returns the first four bytes of the challenge's nonce as an id, or the reason
     /// why the solution is refused.
-    fn verify(
-        &self,
-        subjects: &[Subject],
-        solution: &str,
-        now: Timestamp,
-    ) -> Result<u32, &'static str> {
+    fn verify(&self, subjects: &[Subject], solution: &str, now: Timestamp) -> Result<u32, &'static str> {
         let unreadable = "the solution is not a JSON document in Base64";
         let bytes = STANDARD.decode(solution).map_err(|_| unreadable)?;
         let payload: Payload = match serde_json::from_slice(&bytes) {
@@ -280,10 +258,7 @@ impl Challenges {
                 },
             },
         };
-        let Payload {
-            challenge,
-            solution,
-        } = payload;
+        let Payload { challenge, solution } = payload;
         let mut options = VerifySolutionOptions::new(&challenge, &solution, &self.secret);
         options.hmac_key_signature_secret = Some(self.secret.clone());
         let result = verify_solution(options).map_err(|_| "the challenge is malformed")?;

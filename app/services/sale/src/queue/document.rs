@@ -13,36 +13,18 @@ use super::published::draw_document;
 
 /// The waiting room's state as it is shown to buyers. An event is shown as sold out if all of its available seats are kept for the waiting
 /// list. A ticket lottery (ballot) that has been drawn keeps the state `Lobby` until its sale opens.
-pub(super) fn shown_state(
-    record: &EventRecord,
-    state: WaitingRoomState,
-    now: Timestamp,
-) -> WaitingRoomState {
+pub(super) fn shown_state(record: &EventRecord, state: WaitingRoomState, now: Timestamp) -> WaitingRoomState {
     let rules = &record.plan.rules;
-    let public = |section: &SectionNo| {
-        record
-            .plan
-            .area(*section)
-            .is_none_or(Area::is_public_admission)
-    };
+    let public = |section: &SectionNo| record.plan.area(*section).is_none_or(Area::is_public_admission);
     let all = (0..).map(SectionNo).take(record.plan.sections.len());
-    let kept = rules
-        .standby_sections
-        .iter()
-        .copied()
-        .filter(public)
-        .count();
+    let kept = rules.standby_sections.iter().copied().filter(public).count();
     let are_all_kept = kept > 0 && kept == all.filter(public).count();
     match state {
         _ if rules.has_phase_ended(now) => WaitingRoomState::Closed,
-        WaitingRoomState::Open | WaitingRoomState::SoldOut
-            if rules.ballot().is_some() && now < rules.opens_at =>
-        {
+        WaitingRoomState::Open | WaitingRoomState::SoldOut if rules.ballot().is_some() && now < rules.opens_at => {
             WaitingRoomState::Lobby
         }
-        WaitingRoomState::Open | WaitingRoomState::Paused if are_all_kept => {
-            WaitingRoomState::SoldOut
-        }
+        WaitingRoomState::Open | WaitingRoomState::Paused if are_all_kept => WaitingRoomState::SoldOut,
         other => other,
     }
 }
@@ -80,11 +62,7 @@ pub fn document(context: &SaleContext, record: &EventRecord) -> Result<QueueDocu
     let none = || Problem::new(Code::QUEUE_NONE, "this event has no waiting room");
     rules.queue.as_ref().ok_or_else(none)?;
     let found = context.read_current_room(record, |room| {
-        (
-            room.status(rules),
-            draw_document(room, rules),
-            room.lost_draw(),
-        )
+        (room.status(rules), draw_document(room, rules), room.lost_draw())
     })?;
     let (status, draw, lost_draw) =
         found.ok_or_else(|| Problem::new(Code::NOT_READY, "the event is being installed"))?;
@@ -99,10 +77,7 @@ pub fn document(context: &SaleContext, record: &EventRecord) -> Result<QueueDocu
         called: status.called,
         late: status.late,
         verified_percent: status.verified_percent,
-        beacon: rules
-            .public_draw()
-            .map(|(beacon, _)| beacon.name())
-            .map(Into::into),
+        beacon: rules.public_draw().map(|(beacon, _)| beacon.name()).map(Into::into),
         draw,
         winners: rules.ballot().map(|ballot| ballot.winners),
         lost_draw: lost_draw.map(Into::into),

@@ -45,8 +45,7 @@ impl DrawFile {
             return Err(Problem::new(Code::QUEUE_NONE, detail));
         }
         let Some((_, &key)) = rules.public_draw() else {
-            let detail =
-                "events that were created before the cluster was upgraded have no draw file";
+            let detail = "events that were created before the cluster was upgraded have no draw file";
             return Err(Problem::new(Code::NOT_FOUND, detail));
         };
         let shard = rules.waiting_room_shard;
@@ -101,20 +100,14 @@ impl DrawFile {
             Some((people.to_vec(), room.details_in(from..self.next)))
         })
         .map_err(std::io::Error::other)?;
-        let (people, details) =
-            found.ok_or_else(|| std::io::Error::other("the event was removed"))?;
+        let (people, details) = found.ok_or_else(|| std::io::Error::other("the event was removed"))?;
         let details = self.head.exempt.is_some().then_some(&details[..]);
         Ok(Some(lines(&self.pseudonym_key, from, &people, details)))
     }
 }
 
 /// The lines of the roster entries from the index `first` on. `details` is `None` in a draw without groups.
-pub fn lines(
-    key: &[u8; 32],
-    first: u64,
-    people: &[BuyerId],
-    details: Option<&[EntryDetails]>,
-) -> Bytes {
+pub fn lines(key: &[u8; 32], first: u64, people: &[BuyerId], details: Option<&[EntryDetails]>) -> Bytes {
     let mut lines = BytesMut::with_capacity(people.len() * LINE_BYTES);
     let mut details = details.map(|all| all.iter().peekable());
     for (index, person) in (first..).zip(people) {

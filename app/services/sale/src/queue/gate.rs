@@ -44,8 +44,7 @@ pub(crate) fn check_pass(
         };
         Problem::new(Code::PASS_REQUIRED, detail).at("queue_token")
     })?;
-    let invalid =
-        |why: &'static str| Problem::new(Code::QUEUE_TOKEN_INVALID, why).at("queue_token");
+    let invalid = |why: &'static str| Problem::new(Code::QUEUE_TOKEN_INVALID, why).at("queue_token");
     let ticket = context
         .queue_tokens
         .verify(token)
@@ -53,10 +52,7 @@ pub(crate) fn check_pass(
     let phase = if ticket.event == record.plan.event {
         None
     } else {
-        Some(
-            phase_of(context, record, ticket.event)?
-                .ok_or_else(|| invalid("this token is for another event"))?,
-        )
+        Some(phase_of(context, record, ticket.event)?.ok_or_else(|| invalid("this token is for another event"))?)
     };
     let room = phase.as_deref().unwrap_or(record);
     let rules = &room.plan.rules;
@@ -72,14 +68,10 @@ pub(crate) fn check_pass(
         return Err(invalid("this token is of an unverified join; join again"));
     };
     if rules.has_phase_ended(now) && !planted!(EndedPhaseAdmits) {
-        return Err(Problem::new(
-            Code::PASS_EXPIRED,
-            "the phase of this token has ended",
-        ));
+        return Err(Problem::new(Code::PASS_EXPIRED, "the phase of this token has ended"));
     }
     let locate = |room: RoomView<'_>| {
-        check_entry(room, &ticket)
-            .map(|()| (Position::of(room, rules, &ticket, now), room.is_stopped()))
+        check_entry(room, &ticket).map(|()| (Position::of(room, rules, &ticket, now), room.is_stopped()))
     };
     let position = match context.read_room(room, locate)? {
         // An old replica may lack the rollback after which the entry was made, or the end of a pause, which would prolong every turn.
@@ -92,10 +84,7 @@ pub(crate) fn check_pass(
         Turn::Until(until) => until,
         Turn::Again => now.plus_ms(PASS_DURATION_MS),
         Turn::Ahead if position.is_some_and(|it| it.has_lost) => {
-            return Err(Problem::new(
-                Code::NOT_SELECTED,
-                "your position is behind the winners",
-            ));
+            return Err(Problem::new(Code::NOT_SELECTED, "your position is behind the winners"));
         }
         Turn::Ahead => {
             let detail = "your position has not been admitted yet";
@@ -103,30 +92,20 @@ pub(crate) fn check_pass(
         }
         Turn::Ended(until) => {
             let detail = "your turn has ended; you can choose again when nobody waits";
-            return Err(
-                Problem::new(Code::PASS_EXPIRED, detail).with("ended_at", text::time(until))
-            );
+            return Err(Problem::new(Code::PASS_EXPIRED, detail).with("ended_at", text::time(until)));
         }
     };
     let pass = QueuePass {
         index: QueuePass::index_in(rules.phase().map_or(0, |it| it.number), ticket.entry.index),
         until,
-        nobody_waits: position.is_some_and(|position| position.nobody_waits)
-            || planted!(TurnsNeverEnd),
+        nobody_waits: position.is_some_and(|position| position.nobody_waits) || planted!(TurnsNeverEnd),
     };
     let ceiling_percent = rules.phase().map_or(ALL_PERCENT, |it| it.ceiling_percent);
-    Ok(Some(Admitted {
-        pass,
-        ceiling_percent,
-    }))
+    Ok(Some(Admitted { pass, ceiling_percent }))
 }
 
 /// Looks up the sale phase `id`; `None` unless it belongs to the same tour as the event `night`.
-fn phase_of(
-    context: &SaleContext,
-    night: &EventRecord,
-    id: EventId,
-) -> Result<Option<Arc<EventRecord>>, Problem> {
+fn phase_of(context: &SaleContext, night: &EventRecord, id: EventId) -> Result<Option<Arc<EventRecord>>, Problem> {
     if night.plan.rules.tour.is_none() {
         return Ok(None);
     }

@@ -48,14 +48,7 @@ pub async fn join(
         None => {
             let code = match &record.details.access {
                 Some(access) => {
-                    Box::pin(access::check(
-                        context,
-                        &record,
-                        access,
-                        &caller,
-                        query.code.as_deref(),
-                    ))
-                    .await?
+                    Box::pin(access::check(context, &record, access, &caller, query.code.as_deref())).await?
                 }
                 None => None,
             };
@@ -81,9 +74,7 @@ pub async fn join_unverified(
 ) -> Result<JoinAnswer, Problem> {
     let address = match Address::typed(&request.email) {
         // Only a core node can look up whether an account has this address.
-        Ok(address) if address.check_deliverable().is_err() => {
-            context.core()?.recipient(&request.email)
-        }
+        Ok(address) if address.check_deliverable().is_err() => context.core()?.recipient(&request.email),
         typed => typed,
     };
     let address = address.map_err(|why| Problem::field("email", why.to_string()))?;
@@ -103,8 +94,8 @@ pub async fn join_unverified(
 }
 
 fn event_with_room(context: &SaleContext, event_id: &str) -> Result<Arc<EventRecord>, Problem> {
-    let event = text::parse_event(event_id)
-        .ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id"))?;
+    let event =
+        text::parse_event(event_id).ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id"))?;
     let record = context
         .event_or_phase(event)
         .or_else(|_| context.event_on_sale(event))?;
@@ -117,10 +108,7 @@ fn event_with_room(context: &SaleContext, event_id: &str) -> Result<Arc<EventRec
     check_end(&record, context.backend.now())?;
     match record.plan.rules.queue {
         Some(_) => Ok(record),
-        None => Err(Problem::new(
-            Code::QUEUE_NONE,
-            "this event has no waiting room",
-        )),
+        None => Err(Problem::new(Code::QUEUE_NONE, "this event has no waiting room")),
     }
 }
 
@@ -177,9 +165,7 @@ fn answer(
     });
     Ok(JoinAnswer {
         queue_token: context.queue_tokens.sign(&ticket),
-        queue_position: position
-            .and_then(|position| position.number)
-            .map(|number| number + 1),
+        queue_position: position.and_then(|position| position.number).map(|number| number + 1),
         estimated_wait_minutes: position.and_then(|position| position.wait_minutes()),
         group: tag_text(ticket.group),
     })
@@ -254,10 +240,7 @@ async fn propose_batches(context: SaleContext, joins: Arc<Joins>, record: Arc<Ev
         let indexes = match committed.map(|committed| committed.outcome) {
             Ok(Ok(Acceptance::QueueJoined { indexes })) => Ok(indexes),
             Ok(Ok(_)) => Err(unexpected_acceptance()),
-            Ok(Err(Rejection::EventUnknown)) => Err(Problem::new(
-                Code::NOT_READY,
-                "the event is being installed",
-            )),
+            Ok(Err(Rejection::EventUnknown)) => Err(Problem::new(Code::NOT_READY, "the event is being installed")),
             Ok(Err(why)) => Err(rejections::problem(why)),
             Err(error) => Err(error.into()),
         };

@@ -125,11 +125,7 @@ impl Joins {
 
     /// Decides whether the next batch of waiting room joins should wait for more joins. Returns the maximum wait, and a receiver that
     /// resolves when the batch is full. Returns `None` if the batch should be proposed at once.
-    fn expect_joins(
-        &self,
-        event: EventId,
-        previous: usize,
-    ) -> Option<(Duration, oneshot::Receiver<()>)> {
+    fn expect_joins(&self, event: EventId, previous: usize) -> Option<(Duration, oneshot::Receiver<()>)> {
         let mut by_event = self.by_event();
         let next = by_event.get_mut(&event)?;
         let count = next.joins.len();

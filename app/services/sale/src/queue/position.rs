@@ -75,12 +75,7 @@ pub struct Position {
 impl Position {
     /// Computes the queue position of the holder of a queue token. A person who joined after the roster was closed does not take part in
     /// the draw, and is queued in the order of joining. That position can be computed even if this replica has not applied the join yet.
-    pub fn of(
-        room: RoomView<'_>,
-        rules: &EventRules,
-        ticket: &QueueTicket,
-        now: Timestamp,
-    ) -> Self {
+    pub fn of(room: RoomView<'_>, rules: &EventRules, ticket: &QueueTicket, now: Timestamp) -> Self {
         let index = ticket.entry.index;
         let number = match room.people_in_draw() {
             Some(people) if index >= people => Some(index),
@@ -102,17 +97,14 @@ impl Position {
         });
         let admitted_at = reached_at.filter(|_| ticket.is_verified);
         let waiting = status.waiting;
-        let is_served_soon = waiting <= u64::from(status.admit_per_minute) / 60
-            && waiting.saturating_mul(2) <= status.available;
+        let is_served_soon =
+            waiting <= u64::from(status.admit_per_minute) / 60 && waiting.saturating_mul(2) <= status.available;
         Self {
             number,
             has_lost: rules
                 .ballot()
                 .is_some_and(|ballot| number >= Some(status.cursor.max(ballot.winners.into()))),
-            awaited_draw: room
-                .closed_roster()
-                .filter(|_| room.draw().is_none())
-                .copied(),
+            awaited_draw: room.closed_roster().filter(|_| room.draw().is_none()).copied(),
             people_ahead,
             late_ahead,
             verified_percent: status.verified_percent,
@@ -146,10 +138,7 @@ impl Position {
     pub fn wait_minutes(&self) -> Option<f64> {
         let ahead = self.admitted_ahead()?;
         let is_servable = ahead < self.available.saturating_mul(BUYERS_PER_SEAT);
-        let admits = self.state == WaitingRoomState::Open
-            && self.admit_per_minute > 0
-            && is_servable
-            && !self.has_lost;
+        let admits = self.state == WaitingRoomState::Open && self.admit_per_minute > 0 && is_servable && !self.has_lost;
         admits.then(|| (ahead * 10).div_ceil(u64::from(self.admit_per_minute)) as f64 / 10.0)
     }
 

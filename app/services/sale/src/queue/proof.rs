@@ -1,9 +1,7 @@
 //! The proof of a buyer's position in the draw.
 
 use api_types::problem::{Code, Problem};
-use api_types::queue::{
-    BeaconProof, DrawView, GroupProof, ProofAnswer, ProofDocument, SecretProof,
-};
+use api_types::queue::{BeaconProof, DrawView, GroupProof, ProofAnswer, ProofDocument, SecretProof};
 use base::Context;
 use catalogue::text;
 use ledger::queue::pseudonym;
@@ -36,11 +34,7 @@ pub fn proof(context: &Context, token: &str) -> Result<ProofDocument, Problem> {
         Some((head, DrawView::of(room.view(), rules), proof, groups))
     })?;
     let ((people, root, seed), draw, proof, groups) = found.ok_or_else(|| {
-        Problem::new(
-            Code::NOT_DRAWN_YET,
-            "the draw takes place when the sale opens",
-        )
-        .retry_after_s(5)
+        Problem::new(Code::NOT_DRAWN_YET, "the draw takes place when the sale opens").retry_after_s(5)
     })?;
     let (proof, mailbox) = proof.ok_or_else(|| {
         Problem::new(

@@ -13,11 +13,7 @@ use serde::{Deserialize, Serialize};
 pub(crate) fn draw_document(room: RoomView<'_>, rules: &EventRules) -> Option<DrawDocument> {
     let draw = room.draw();
     let seed = draw.map(|draw| text::hex(&draw.seed));
-    let DrawRules::Secret {
-        secret,
-        public_value,
-    } = &rules.queue.as_ref()?.draw
-    else {
+    let DrawRules::Secret { secret, public_value } = &rules.queue.as_ref()?.draw else {
         return Some(DrawDocument::Beacon(BeaconDraw {
             draw: DrawView::of(room, rules)?,
             seed,

@@ -22,9 +22,7 @@ pub async fn status(context: &SaleContext, token: &str) -> Result<QueueStatusAns
     let ticket = context.queue_tokens.authenticate(token)?;
     let record = context.event_or_phase(ticket.event)?;
     let (rules, now) = (&record.plan.rules, context.backend.now());
-    let position = |room: RoomView<'_>| {
-        check_entry(room, &ticket).map(|()| Position::of(room, rules, &ticket, now))
-    };
+    let position = |room: RoomView<'_>| check_entry(room, &ticket).map(|()| Position::of(room, rules, &ticket, now));
     let position = context.read_current_room(&record, position)?.transpose()?;
     let group = tag_text(ticket.group);
     let Some(position) = position else {
@@ -37,9 +35,7 @@ pub async fn status(context: &SaleContext, token: &str) -> Result<QueueStatusAns
         admitted_until: position.admitted_until.map(|it| it.min(phase_end)),
         ..position
     };
-    let beacon = rules
-        .public_draw()
-        .map_or(Beacon::Test, |(beacon, _)| beacon);
+    let beacon = rules.public_draw().map_or(Beacon::Test, |(beacon, _)| beacon);
     Ok(QueueStatusAnswer {
         group,
         sale: sale(&record, position.state, position.available),
@@ -63,9 +59,7 @@ async fn within_session(
     let Some(home) = context.look_up_home(&record.plan, buyer).await? else {
         return Ok(position);
     };
-    let end = context
-        .backend
-        .look_up(home, Lookup::TurnEnd { event, buyer });
+    let end = context.backend.look_up(home, Lookup::TurnEnd { event, buyer });
     let end = end.await?.map(Timestamp);
     Ok(Position {
         admitted_until: Some(end.map_or(until, |end| until.min(end))),
@@ -94,12 +88,7 @@ fn before_draw(group: Option<String>) -> QueueStatusAnswer {
 }
 
 #[doc(hidden)]
-pub fn answer(
-    position: &Position,
-    beacon: Beacon,
-    index: u64,
-    now: Timestamp,
-) -> QueueStatusAnswer {
+pub fn answer(position: &Position, beacon: Beacon, index: u64, now: Timestamp) -> QueueStatusAnswer {
     let turn = position.turn(now);
     let (verification, verify_until) = match position.verification {
         None => (None, None),
@@ -160,9 +149,7 @@ fn after_draw_ms(draw_at: Timestamp, index: u64, now: Timestamp) -> u64 {
 fn poll_after_ms(position: &Position, status: &str) -> u64 {
     let rate = u64::from(position.admit_per_minute);
     match (status, position.admitted_ahead()) {
-        ("waiting", Some(ahead)) if rate > 0 => {
-            (ahead.saturating_mul(1_500) / rate).clamp(POLL_MS_MIN, POLL_MS_MAX)
-        }
+        ("waiting", Some(ahead)) if rate > 0 => (ahead.saturating_mul(1_500) / rate).clamp(POLL_MS_MIN, POLL_MS_MAX),
         ("waiting", _) => 2 * POLL_MS_MIN,
         // The turn's clock runs again as soon as the pause ends.
         ("admitted", _) if position.state == WaitingRoomState::Paused => 2 * POLL_MS_MIN,

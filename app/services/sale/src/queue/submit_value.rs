@@ -68,6 +68,5 @@ pub async fn submit(
     };
     let committed = context.backend.propose(shard, command, deadline).await?;
     committed.outcome.map_err(rejections::problem)?;
-    published()?
-        .ok_or_else(|| Problem::new(Code::NOT_READY, "this node has not applied the draw yet"))
+    published()?.ok_or_else(|| Problem::new(Code::NOT_READY, "this node has not applied the draw yet"))
 }

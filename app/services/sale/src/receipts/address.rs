@@ -69,11 +69,7 @@ pub fn read_address(address: Address) -> Result<Address, Problem> {
 
 /// The time until which the buyer can add or correct the billing address. `None` if the event has no tax details, because then no invoice
 /// can be issued to a company.
-pub(super) fn changed_until(
-    record: &EventRecord,
-    order: &Order,
-    now: Timestamp,
-) -> Option<Timestamp> {
+pub(super) fn changed_until(record: &EventRecord, order: &Order, now: Timestamp) -> Option<Timestamp> {
     let invoice = order.invoice();
     let facts = match &invoice {
         Some(invoice) => facts::of_invoice(record, invoice.facts)?.tax,
@@ -131,9 +127,7 @@ pub async fn change(
     let found = if is_own {
         find_as_customer(context, id, caller.person).await?
     } else {
-        find_visible(context, id, &caller, Task::Customers, false)
-            .await?
-            .0
+        find_visible(context, id, &caller, Task::Customers, false).await?.0
     };
     // The buyer may have chosen a bank transfer through another node a moment ago.
     let (home, deadline) = (found.id().home(), context.config.limits.deadline);
@@ -143,11 +137,7 @@ pub async fn change(
     };
     let address = replace(context, &order, query.expected_version, address).await?;
     if !is_own {
-        let entry = audit.entry(
-            context,
-            "order.invoice_address",
-            catalogue::text::id(order.id.0),
-        );
+        let entry = audit.entry(context, "order.invoice_address", catalogue::text::id(order.id.0));
         context.add_audit_entry(entry).await?;
     }
     // A paid order reports its new documents instead.
@@ -197,15 +187,7 @@ async fn replace(
             until,
             is_invoiced: false,
         };
-        set_address(
-            context,
-            order.event,
-            order.buyer,
-            order.id,
-            stored.saved,
-            changed,
-        )
-        .await
+        set_address(context, order.event, order.buyer, order.id, stored.saved, changed).await
     })
     .await?;
     Ok(address)
@@ -250,9 +232,7 @@ async fn reissue(
         return Ok(());
     }
     if !can_reissue(order, number) {
-        let detail = format!(
-            "the invoice is refunded in full, or was replaced {INVOICE_RECIPIENTS_MAX} times"
-        );
+        let detail = format!("the invoice is refunded in full, or was replaced {INVOICE_RECIPIENTS_MAX} times");
         return Err(Problem::new(Code::INVOICE_ADDRESS_CLOSED, detail));
     }
     let until = books_until(&seller_country(record, order), context.backend.now());
@@ -261,15 +241,7 @@ async fn reissue(
         until: until.max(stored.saved.until),
         is_invoiced: true,
     };
-    set_address(
-        context,
-        order.event,
-        order.buyer,
-        order.id,
-        stored.saved,
-        changed,
-    )
-    .await?;
+    set_address(context, order.event, order.buyer, order.id, stored.saved, changed).await?;
     reissue_invoices(context, order.id, number + 1).await
 }
 
@@ -293,12 +265,7 @@ pub async fn copy(
 }
 
 /// Copies the current billing address of the order `old` to the order `new`, when tickets are exchanged for another date.
-pub async fn copy_recipient(
-    context: &Context,
-    old: &Order,
-    target: &EventRecord,
-    new: OrderId,
-) -> Result<(), Problem> {
+pub async fn copy_recipient(context: &Context, old: &Order, target: &EventRecord, new: OrderId) -> Result<(), Problem> {
     let (stored, details) = (current_addresses(context, old).await?, &target.details);
     let present = stored.recipients.get(recipients::current(old));
     let Some(present) = present.filter(|_| details.tax.is_some()) else {
@@ -346,10 +313,7 @@ pub(crate) async fn keep_for_payment(context: &Context, found: &FoundOrder) -> R
         let Some(known) = known.filter(|known| until > known.until && !known.is_invoiced) else {
             return Ok(());
         };
-        let kept = InvoiceAddress {
-            until,
-            ..known.clone()
-        };
+        let kept = InvoiceAddress { until, ..known.clone() };
         set_address(context, order.event, order.buyer, order.id, known, kept).await
     })
     .await
@@ -451,12 +415,7 @@ pub(super) struct Stored {
 }
 
 /// Puts `address` into an order's list of billing addresses at the index `number`, drops all later entries, and returns the encrypted list.
-fn seal_with(
-    context: &Context,
-    mut recipients: Recipients,
-    number: u8,
-    address: &Address,
-) -> Bytes {
+fn seal_with(context: &Context, mut recipients: Recipients, number: u8, address: &Address) -> Bytes {
     let recipient = Recipient {
         address: address.clone(),
         has_net_prices: true,
@@ -502,10 +461,7 @@ fn invoice_address(context: &Context, buyer: BuyerId, order: OrderId) -> Option<
 }
 
 /// Reads an order's encrypted billing address after the people's store has caught up; `None` if it has none.
-async fn current_address(
-    context: &Context,
-    order: &Order,
-) -> Result<Option<InvoiceAddress>, Problem> {
+async fn current_address(context: &Context, order: &Order) -> Result<Option<InvoiceAddress>, Problem> {
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(SYSTEM, deadline).await?;
     Ok(invoice_address(context, order.buyer, order.id))

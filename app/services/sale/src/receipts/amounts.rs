@@ -93,9 +93,7 @@ pub fn amounts(sold: &[Sold], kept: &[Sold]) -> Amounts {
     for one in sold {
         amounts.paid += one.paid;
         let mut lines = amounts.lines.iter_mut();
-        let same = |line: &&mut Line| {
-            (&line.name, line.each, &line.rate) == (&one.name, one.paid, &one.rate)
-        };
+        let same = |line: &&mut Line| (&line.name, line.each, &line.rate) == (&one.name, one.paid, &one.rate);
         match lines.find(same) {
             Some(line) => {
                 line.count += 1;

@@ -128,9 +128,7 @@ impl<'a> Product<'a> {
             return (None, None);
         };
         let own = self.area.and_then(|area| area.tax_rate.as_ref());
-        let rate = own
-            .or(tax.rates.get(usize::from(kind)))
-            .or(tax.rates.first());
+        let rate = own.or(tax.rates.get(usize::from(kind))).or(tax.rates.first());
         (rate, tax.fee.as_ref().filter(|_| !self.is_extra))
     }
 
@@ -164,19 +162,12 @@ impl<'a> Product<'a> {
 
 /// A copy of `facts`, the event details that an invoice prints, in which the event's date is replaced by the first day on which the tickets
 /// in `seats` are valid.
-fn dated(
-    places: &Places<'_>,
-    order: &Order,
-    seats: PlaceMask,
-    facts: &InvoiceFacts,
-) -> InvoiceFacts {
+fn dated(places: &Places<'_>, order: &Order, seats: PlaceMask, facts: &InvoiceFacts) -> InvoiceFacts {
     let mut dated = facts.clone();
     if !facts.areas.is_empty() {
         let legs = order.held_legs().into_iter();
         let sections = legs.flat_map(|leg| repeat_n(leg.section, leg.seats.count().into()));
-        let own = sections
-            .zip(0u8..)
-            .filter(|(_, place)| seats.contains(*place));
+        let own = sections.zip(0u8..).filter(|(_, place)| seats.contains(*place));
         let starts = own.filter_map(|(it, _)| Product::new(places, facts, it).starts_at());
         dated.starts_at = starts.min().or(facts.starts_at);
     }
@@ -200,8 +191,7 @@ fn tickets(
         let product = Product::new(places, facts, leg.section);
         for (seat, place) in (0..leg.seats.count() as u8).zip(&mut numbers) {
             let price = order.seat_price(usize::from(leg.leg), seat);
-            let (kind, paid) =
-                price.map_or((0, Money::ZERO), |seat| (seat.ticket_type, seat.price));
+            let (kind, paid) = price.map_or((0, Money::ZERO), |seat| (seat.ticket_type, seat.price));
             // A free seat that came with a move is on no invoice.
             if !seats.contains(place) || (paid.is_zero() && place >= first_moved) {
                 continue;
@@ -319,12 +309,7 @@ pub fn all(
                 });
                 of.latest = Content {
                     replaces: of.latest.reference(),
-                    ..new_invoice(
-                        reissue.replacement,
-                        reissue.recipient,
-                        &of.latest.facts,
-                        amounts,
-                    )
+                    ..new_invoice(reissue.replacement, reissue.recipient, &of.latest.facts, amounts)
                 };
                 documents.push(of.latest.clone());
             }

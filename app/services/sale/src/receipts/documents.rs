@@ -42,8 +42,7 @@ impl Found {
         let next = recipients::current(&order).saturating_add(1);
         // This replica may lack the replacement that was issued for the next recipient.
         if addresses.recipients.get(next).is_some()
-            && let (FoundOrder::Open(current), _) =
-                find_visible(context, id, caller, Task::Counter, true).await?
+            && let (FoundOrder::Open(current), _) = find_visible(context, id, caller, Task::Counter, true).await?
         {
             order = current;
         }
@@ -121,11 +120,7 @@ pub async fn pro_forma(context: &Context, caller: &Caller, id: &str) -> Result<P
     ProForma::all(context, &found.order)?.pop().ok_or_else(none)
 }
 
-async fn require_buyer_visible(
-    context: &Context,
-    caller: &Caller,
-    found: &Found,
-) -> Result<(), Problem> {
+async fn require_buyer_visible(context: &Context, caller: &Caller, found: &Found) -> Result<(), Problem> {
     if !may_see_buyer(context, caller, &found.record, &found.order).await? {
         let detail = "the receipt names its buyer, and your role does not include finding people";
         return Err(Problem::new(Code::ROLE_MISSING, detail));
@@ -141,8 +136,7 @@ async fn may_see_buyer(
     record: &EventRecord,
     order: &Order,
 ) -> Result<bool, Problem> {
-    Ok(caller.role == Role::Buyer
-        || may_hand_out(context, caller, Task::Customers, record, order.id).await?)
+    Ok(caller.role == Role::Buyer || may_hand_out(context, caller, Task::Customers, record, order.id).await?)
 }
 
 fn receipt_view(record: &EventRecord, content: &Content) -> ReceiptView {
@@ -163,12 +157,7 @@ fn receipt_view(record: &EventRecord, content: &Content) -> ReceiptView {
 }
 
 /// Returns one billing document of a paid order as a PDF: its receipt or invoice, or a later document such as a correction.
-pub async fn pdf(
-    context: &Context,
-    caller: &Caller,
-    id: &str,
-    query: FileQuery,
-) -> Result<Vec<u8>, Problem> {
+pub async fn pdf(context: &Context, caller: &Caller, id: &str, query: FileQuery) -> Result<Vec<u8>, Problem> {
     let (record, content, buyer) = document(context, caller, id, query).await?;
     let at = stated_time(content.issued_at);
     let logo = context.logo_file_at(&record, at).await;
@@ -186,12 +175,7 @@ pub async fn pdf(
 }
 
 /// A document of an order as an e-invoice (EN 16931).
-pub async fn xml(
-    context: &Context,
-    caller: &Caller,
-    id: &str,
-    query: FileQuery,
-) -> Result<String, Problem> {
+pub async fn xml(context: &Context, caller: &Caller, id: &str, query: FileQuery) -> Result<String, Problem> {
     let (_, content, buyer) = document(context, caller, id, query).await?;
     xml::xml(&content, &buyer.email).ok_or_else(|| {
         let detail = "a structured invoice needs the address of a company and the tax";

@@ -64,11 +64,7 @@ pub fn of_invoice(record: &EventRecord, number: u8) -> Option<InvoiceFacts> {
 /// # Errors
 /// `NOT_READY` if this replica does not yet have one of the order's sections, or the version of the event details that one of the order's
 /// invoices uses.
-pub fn of_order(
-    record: &EventRecord,
-    order: &Order,
-    invoice: &Invoice,
-) -> Result<InvoiceFacts, Problem> {
+pub fn of_order(record: &EventRecord, order: &Order, invoice: &Invoice) -> Result<InvoiceFacts, Problem> {
     let known = record.details.invoiced_before.len();
     let (mut further, mut legs) = (invoice.further.iter(), order.held_legs().into_iter());
     let has_all = further.all(|further| usize::from(further.facts) <= known)
@@ -107,11 +103,7 @@ pub fn keep(
     let kept = after.invoiced_before.len();
     let present = facts(name, venue, after);
     // No invoice names an area that is being added, unless it was a standing section without days and rate before.
-    let added = after
-        .areas
-        .iter()
-        .zip(&present.areas)
-        .skip(before.areas.len());
+    let added = after.areas.iter().zip(&present.areas).skip(before.areas.len());
     before.areas.extend(added.map(|(area, stated)| {
         if area.sections().any(|it| record.plan.section(it).is_some()) {
             InvoicedArea::default()
@@ -123,8 +115,7 @@ pub fn keep(
         return Ok(());
     }
     if kept >= usize::from(u8::MAX) {
-        let detail =
-            "name, place, time, seller and tax were changed 255 times, and invoices keep each";
+        let detail = "name, place, time, seller and tax were changed 255 times, and invoices keep each";
         return Err(Problem::new(Code::TRANSITION_ILLEGAL, detail));
     }
     after.invoiced_before.push(before);

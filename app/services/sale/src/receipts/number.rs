@@ -46,11 +46,7 @@ pub struct Series<'a> {
 
 impl<'a> Series<'a> {
     pub fn new(restores: &'a [Restore], event: EventId, home: ShardId) -> Self {
-        Self {
-            restores,
-            event,
-            home,
-        }
+        Self { restores, event, home }
     }
 
     pub fn invoice(&self, issued: Issued) -> String {

@@ -12,12 +12,7 @@ use crate::texts::InvoiceTexts;
 
 /// Lays out a receipt, invoice or correction for its PDF. `seller` is the name to print if the organizer has entered no seller. `buyer` is
 /// printed as the recipient if the document has no billing address.
-pub fn receipt<'a>(
-    content: &Content,
-    language: Language,
-    seller: &str,
-    buyer: &str,
-) -> Receipt<'a> {
+pub fn receipt<'a>(content: &Content, language: Language, seller: &str, buyer: &str) -> Receipt<'a> {
     let t = InvoiceTexts::of(language);
     let money = |value: Money| amount(language, value.0, &content.currency);
     let day = |at| LocalTime::new(at, &content.facts.time_zone).date(language);
@@ -136,10 +131,7 @@ pub(super) fn sender(facts: &InvoiceFacts, seller: &str, t: &InvoiceTexts) -> Ve
         seller.address.clone(),
         town_line([&seller.postcode, &seller.town, &seller.country]),
     ];
-    for (name, id) in [
-        (t.vat_id, &seller.vat_id),
-        (t.tax_number, &seller.tax_number),
-    ] {
+    for (name, id) in [(t.vat_id, &seller.vat_id), (t.tax_number, &seller.tax_number)] {
         if !id.is_empty() {
             lines.push(format!("{name} {id}"));
         }

@@ -56,11 +56,7 @@ pub struct Draft {
 
 /// Issues a pro forma invoice for an order that awaits a bank transfer and has a billing address. Does nothing if the order's latest pro
 /// forma invoice is still correct.
-pub(crate) async fn issue_for_transfer(
-    context: &Context,
-    record: &EventRecord,
-    order: &Order,
-) -> Result<(), Problem> {
+pub(crate) async fn issue_for_transfer(context: &Context, record: &EventRecord, order: &Order) -> Result<(), Problem> {
     if !order.awaits_bank_transfer() {
         return Ok(());
     }
@@ -80,9 +76,7 @@ pub(crate) async fn issue_for_transfer(
         bank_details: account_lines(&account, profile.language),
     };
     let latest = earlier.last().map(|it| &it.view).filter(|it| it.current);
-    if latest
-        .is_some_and(|it| it.address == draft.address && names(&it.bank_details, &account.iban))
-    {
+    if latest.is_some_and(|it| it.address == draft.address && names(&it.bank_details, &account.iban)) {
         return Ok(());
     }
     let words = Words {
@@ -165,12 +159,7 @@ impl Draft {
         })
     }
 
-    fn document(
-        &self,
-        context: &Context,
-        words: &Words<'_>,
-        replaces: Option<&ProFormaView>,
-    ) -> Document {
+    fn document(&self, context: &Context, words: &Words<'_>, replaces: Option<&ProFormaView>) -> Document {
         let language = words.profile.language;
         let (t, labels) = (ReservationTexts::of(language), InvoiceTexts::of(language));
         let zone = &words.places.record().details.time_zone;
@@ -205,16 +194,13 @@ impl Draft {
         );
         let demand = Demand {
             due_at: self.due_at,
-            account: transfer
-                .account
-                .filter(|it| names(&self.bank_details, &it.iban))?,
+            account: transfer.account.filter(|it| names(&self.bank_details, &it.iban))?,
             reference: transfer.reference,
             note: format!("{}. {} {}", t.pro_forma, t.no_tax, t.lapses),
         };
         let content = Content {
             address: Some(self.address.clone()),
-            replaces: replaces
-                .and_then(|it| Some((it.number.clone(), text::parse_time(&it.issued_at)?))),
+            replaces: replaces.and_then(|it| Some((it.number.clone(), text::parse_time(&it.issued_at)?))),
             demand: Some(demand),
             ..content::before_payment(words.places, order, number(order, self.id), at, language)
         };
@@ -229,8 +215,7 @@ impl ProForma {
     /// `NOT_FOUND` if the pro forma invoice was issued without an e-invoice.
     pub fn into_xml(self) -> Result<String, Problem> {
         let detail = "an e-invoice needs the event's tax and the house's bank account";
-        self.xml
-            .ok_or_else(|| Problem::new(Code::NOT_FOUND, detail))
+        self.xml.ok_or_else(|| Problem::new(Code::NOT_FOUND, detail))
     }
 
     /// Reads an order's pro forma invoices from the local replica, oldest first.
@@ -240,15 +225,11 @@ impl ProForma {
             file.map_or(Vec::new(), |file| file.pro_formas.clone())
         });
         let open = |stored: &Note| {
-            let plain = context
-                .config
-                .people
-                .open(Purpose::ProForma, &stored.content)?;
+            let plain = context.config.people.open(Purpose::ProForma, &stored.content)?;
             serde_json::from_slice::<Self>(&plain).ok()
         };
         let all: Option<Vec<Self>> = stored.iter().map(open).collect();
-        let mut all =
-            all.ok_or_else(|| Problem::new(Code::INTERNAL, "an invoice cannot be decrypted"))?;
+        let mut all = all.ok_or_else(|| Problem::new(Code::INTERNAL, "an invoice cannot be decrypted"))?;
         if let Some(latest) = all.last_mut() {
             latest.view.current = latest.event_id == text::id(order.event.0)
                 && latest.tickets == order.seat_count()

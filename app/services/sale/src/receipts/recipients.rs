@@ -82,8 +82,7 @@ impl Recipients {
             })])
         };
         let list = serde_json::from_slice(plain);
-        list.or_else(|_| serde_json::from_slice(plain).map(single))
-            .ok()
+        list.or_else(|_| serde_json::from_slice(plain).map(single)).ok()
     }
 }
 

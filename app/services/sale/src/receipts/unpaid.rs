@@ -52,24 +52,13 @@ impl Document {
         let legs = words.order.held_legs();
         let amounts = amounts(&tickets(words, &legs, t, str::to_owned), &[]);
         let lines = amounts.lines.into_iter();
-        let rows = lines.map(|it| {
-            vec![
-                it.name,
-                it.count.to_string(),
-                money(it.each),
-                money(it.paid),
-            ]
-        });
+        let rows = lines.map(|it| vec![it.name, it.count.to_string(), money(it.each), money(it.paid)]);
         let [each, sum] = [t.each, t.sum].map(|text| fill(text, &[&currency]));
         Self {
             language: language.code().to_owned(),
             title: String::new(),
             seller: print::sender(&facts, &context.seller(record), t),
-            recipient: print::recipient(
-                address,
-                profile.name.as_ref().unwrap_or(&profile.email),
-                t,
-            ),
+            recipient: print::recipient(address, profile.name.as_ref().unwrap_or(&profile.email), t),
             facts: vec![
                 (t.issued.to_owned(), today),
                 (t.order.to_owned(), order_name(words.order.id)),
@@ -139,12 +128,7 @@ pub(crate) fn lines(words: &Words<'_>) -> Vec<(String, Money)> {
 }
 
 /// An unpaid order's tickets as invoice items without tax. `label` translates the name of a ticket type or an area.
-fn tickets(
-    words: &Words<'_>,
-    legs: &[HeldLeg],
-    t: &InvoiceTexts,
-    label: impl Fn(&str) -> String,
-) -> Vec<Sold> {
+fn tickets(words: &Words<'_>, legs: &[HeldLeg], t: &InvoiceTexts, label: impl Fn(&str) -> String) -> Vec<Sold> {
     let (record, mut sold) = (words.places.record(), Vec::new());
     let facts = facts::facts(&record.name, &record.venue, &record.details);
     for leg in legs {

@@ -51,10 +51,7 @@ struct Writer {
 /// and can be empty.
 pub fn xml(content: &Content, email: &str) -> Option<String> {
     let tax = content.facts.tax.as_ref()?;
-    let address = content
-        .address
-        .as_ref()
-        .filter(|_| content.is_structured())?;
+    let address = content.address.as_ref().filter(|_| content.is_structured())?;
     let (currency, exact) = (&content.currency, &content.amounts);
     let is_from_version_5 = content.has_net_prices;
     let dropped = if is_from_version_5 {
@@ -92,12 +89,9 @@ pub fn xml(content: &Content, email: &str) -> Option<String> {
         .iter()
         .all(|text| !text.is_empty());
     writer.within("rsm:ExchangedDocumentContext", |writer| {
-        writer.within(
-            "ram:BusinessProcessSpecifiedDocumentContextParameter",
-            |writer| {
-                writer.text("ram:ID", BILLING);
-            },
-        );
+        writer.within("ram:BusinessProcessSpecifiedDocumentContextParameter", |writer| {
+            writer.text("ram:ID", BILLING);
+        });
         writer.within("ram:GuidelineSpecifiedDocumentContextParameter", |writer| {
             writer.text("ram:ID", if is_for_authority { XRECHNUNG } else { PROFILE });
         });
@@ -261,9 +255,7 @@ impl Writer {
                     writer.text("ram:RateApplicablePercent", &percent(&rate));
                 });
                 let sums = "ram:SpecifiedTradeSettlementLineMonetarySummation";
-                writer.within(sums, |writer| {
-                    writer.amount("ram:LineTotalAmount", line.net)
-                });
+                writer.within(sums, |writer| writer.amount("ram:LineTotalAmount", line.net));
             });
         });
     }
@@ -276,12 +268,7 @@ impl Writer {
             }
             writer.text("ram:Name", &seller.name);
             writer.contact(seller);
-            let place = [
-                &seller.postcode,
-                &seller.address,
-                &seller.town,
-                &seller.country,
-            ];
+            let place = [&seller.postcode, &seller.address, &seller.town, &seller.country];
             writer.address(place);
             writer.mailbox(&seller.email);
             writer.registration("FC", &seller.tax_number);
@@ -406,10 +393,7 @@ impl Writer {
                     writer.date("ram:DueDateDateTime", "udt", demand.due_at);
                 });
             }
-            let due = content
-                .demand
-                .as_ref()
-                .map_or(Money::ZERO, |_| amounts.paid);
+            let due = content.demand.as_ref().map_or(Money::ZERO, |_| amounts.paid);
             let sums = "ram:SpecifiedTradeSettlementHeaderMonetarySummation";
             writer.within(sums, |writer| {
                 writer.amount("ram:LineTotalAmount", net);

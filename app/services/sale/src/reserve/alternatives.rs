@@ -55,11 +55,7 @@ pub(crate) fn free_seats_near(
 /// Finds available seats near `seat` to offer as alternatives, starting in the same row and moving outwards. Seats that the buyer has
 /// already requested (`is_wanted`) are left out.
 fn search(section: &Section, seat: SeatNo, is_wanted: &dyn Fn(SeatNo) -> bool) -> Vec<SeatNo> {
-    let Shape::Seated {
-        rows,
-        seats_per_row,
-    } = section.shape()
-    else {
+    let Shape::Seated { rows, seats_per_row } = section.shape() else {
         return Vec::new();
     };
     let (row, number) = seat_ids::row_and_number(seats_per_row, seat);
@@ -68,9 +64,8 @@ fn search(section: &Section, seat: SeatNo, is_wanted: &dyn Fn(SeatNo) -> bool) -
     for row in near_rows {
         let numbers = (0..=SEATS_AWAY_MAX).flat_map(|away| both_sides(number, away));
         let seats = numbers.filter_map(|it| seat_ids::seat_no(rows, seats_per_row, row, it));
-        let available = seats.filter(|seat| {
-            section.state_of(*seat) == Some(SeatStatus::Available) && !is_wanted(*seat)
-        });
+        let available =
+            seats.filter(|seat| section.state_of(*seat) == Some(SeatStatus::Available) && !is_wanted(*seat));
         found.extend(available.take(OFFERED_MAX - found.len()));
     }
     if found.is_empty() && section.counts().available > 0 {

@@ -55,8 +55,7 @@ impl Attempts<'_> {
                 office: self.office.as_ref(),
                 source: self.source,
             };
-            let mut opened =
-                open_order::open_order(self.context, &order, self.seed.keyed, self.deadline).await;
+            let mut opened = open_order::open_order(self.context, &order, self.seed.keyed, self.deadline).await;
             if let Err(Failure::Refused(Rejection::OrderExistsWithDifferentContent)) = opened {
                 opened = Box::pin(open_again(self.context, &order, self.plan, self.deadline)).await;
             }

@@ -29,9 +29,7 @@ pub async fn change(
     request: BuyerChangeRequest,
 ) -> Result<OrderView, Problem> {
     let from = caller.require_buyer()?;
-    let other = context
-        .identities
-        .verify(&request.token, context.backend.now());
+    let other = context.identities.verify(&request.token, context.backend.now());
     let to = other.and_then(|other| {
         other.require(other.house == caller.house, "a token of another domain")?;
         let is_over = other.session.is_some_and(|it| context.is_session_over(it));
@@ -99,10 +97,7 @@ async fn give(
     context.backend.catch_up(shard, deadline).await?;
     // Concurrent changes can each pass the first check, and still exceed a limit together.
     let confirmed = extras::check_taken_over(context, record, &order, to, new_order).await;
-    if confirmed
-        .as_ref()
-        .is_err_and(|it| it.code().status.is_client_error())
-    {
+    if confirmed.as_ref().is_err_and(|it| it.code().status.is_client_error()) {
         close_refused(context, new_order, to).await;
     }
     confirmed.map(|()| new_order)

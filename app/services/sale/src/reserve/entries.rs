@@ -46,10 +46,7 @@ pub async fn copy(
 }
 
 /// The next leg of an order begins with a new section, or when a leg is full of numbered seats.
-fn tickets(
-    record: &EventRecord,
-    listed: &[TicketTypeWant],
-) -> Result<Vec<AnsweredTicket>, Problem> {
+fn tickets(record: &EventRecord, listed: &[TicketTypeWant]) -> Result<Vec<AnsweredTicket>, Problem> {
     let count: usize = listed.iter().map(|it| usize::from(it.count)).sum();
     if count.max(listed.len()) > usize::from(SEATS_PER_ORDER_MAX) {
         let detail = format!("at most {SEATS_PER_ORDER_MAX} tickets");
@@ -59,21 +56,18 @@ fn tickets(
     for (number, want) in listed.iter().enumerate() {
         let standing = record.section_no(&want.place).map(|it| (it, None));
         let numbered = || named_seat(record, &want.place).map(|(section, it)| (section, Some(it)));
-        let (section, seat) = standing.or_else(numbered).ok_or_else(|| {
-            Problem::field(format!("tickets[{number}].place"), "a seat or a section")
-        })?;
+        let (section, seat) = standing
+            .or_else(numbered)
+            .ok_or_else(|| Problem::field(format!("tickets[{number}].place"), "a seat or a section"))?;
         let mut types = (0..=u8::MAX).zip(&record.details.ticket_types);
         let ticket_type = match want.ticket_type.as_str() {
             "" => Some(0),
             name => types.find(|(_, it)| it.name == name).map(|(at, _)| at),
         };
         for _ in 0..want.count {
-            let has_room =
-                |ordinal: u8| seat.is_none() || usize::from(ordinal) + 1 < SEATS_PER_LEG_MAX;
+            let has_room = |ordinal: u8| seat.is_none() || usize::from(ordinal) + 1 < SEATS_PER_LEG_MAX;
             let at = match tickets.last() {
-                Some(last) if last.section == section && has_room(last.at.1) => {
-                    (last.at.0, last.at.1 + 1)
-                }
+                Some(last) if last.section == section && has_room(last.at.1) => (last.at.0, last.at.1 + 1),
                 Some(last) => (last.at.0 + 1, 0),
                 None => (0, 0),
             };

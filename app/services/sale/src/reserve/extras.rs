@@ -25,11 +25,7 @@ fn requested(record: &EventRecord, request: &ReserveRequest) -> Vec<SectionNo> {
 
 /// Whether a hold request contains only extras, such as parking, and no admission tickets.
 pub(super) fn are_alone(record: &EventRecord, request: &ReserveRequest) -> bool {
-    let is_extra = |name| {
-        record
-            .section_no(name)
-            .is_some_and(|it| record.plan.is_extra(it))
-    };
+    let is_extra = |name| record.section_no(name).is_some_and(|it| record.plan.is_extra(it));
     let wants = &request.general_admission;
     (1..=ledger::limits::LEGS_PER_ORDER_MAX).contains(&wants.len())
         && request.seat_ids.is_empty()
@@ -106,16 +102,14 @@ async fn check_wanted(
     for shard in record.plan.shards() {
         context.read(shard, |ledger, _| {
             let orders = ledger.orders_of_buyer(record.plan.event, buyer).into_iter();
-            let unpaid =
-                orders.filter(|it| !it.is_sold() && !it.is_by_office() && Some(it.id) != ignored);
+            let unpaid = orders.filter(|it| !it.is_sold() && !it.is_by_office() && Some(it.id) != ignored);
             for leg in unpaid.flat_map(|it| it.legs.iter()) {
                 held.extend((0..leg.count()).filter_map(|_| leg.named_section()));
             }
         })?;
     }
     above_max(record, wanted, &held).map_or(Ok(()), |(area, max)| {
-        let detail =
-            format!("at most {max} of this extra in your unpaid orders; pay or cancel them first");
+        let detail = format!("at most {max} of this extra in your unpaid orders; pay or cancel them first");
         Err(Problem::new(Code::ALLOWANCE_EXCEEDED, detail).with("area", &*area.name))
     })
 }

@@ -59,13 +59,7 @@ pub(crate) struct Seed {
 }
 
 impl Seed {
-    pub fn new(
-        backend: &dyn SaleBackend,
-        event: EventId,
-        buyer: BuyerId,
-        home: ShardId,
-        key: Option<&str>,
-    ) -> Self {
+    pub fn new(backend: &dyn SaleBackend, event: EventId, buyer: BuyerId, home: ShardId, key: Option<&str>) -> Self {
         let Some(key) = key else {
             return Self::random(backend, home);
         };

@@ -40,11 +40,7 @@ pub struct OfficeWish {
 }
 
 /// Opens a box office reservation with all of the requested seats, or fails and holds none.
-pub async fn reserve_at_office(
-    context: &Context,
-    record: &EventRecord,
-    wish: OfficeWish,
-) -> Result<OrderId, Problem> {
+pub async fn reserve_at_office(context: &Context, record: &EventRecord, wish: OfficeWish) -> Result<OrderId, Problem> {
     let event = record.plan.event;
     let mut seed = seed(context, record, wish.buyer, &wish.key).await?;
     if let Some(known) = seed.find_order(context).await? {
@@ -68,8 +64,7 @@ pub async fn reserve_at_office(
             record.section_name(tier).clone_into(&mut want.section);
         }
     }
-    let names_seats =
-        !wish.seat_ids.is_empty() || !general_admission.is_empty() || wish.best_available.is_some();
+    let names_seats = !wish.seat_ids.is_empty() || !general_admission.is_empty() || wish.best_available.is_some();
     let request = ReserveRequest {
         event_id: text::id(event.0),
         seat_ids: wish.seat_ids,
@@ -87,10 +82,7 @@ pub async fn reserve_at_office(
     };
     let mut plan = plan_for(&seed)?;
     // In the home of the earlier order, one command can decide about both.
-    let home = earlier
-        .as_ref()
-        .map(|it| it.id.home())
-        .or(plan.first_shard());
+    let home = earlier.as_ref().map(|it| it.id.home()).or(plan.first_shard());
     if seed
         .claim_home(context, &record.plan, Claimant::Person(wish.buyer), home)
         .await?
@@ -109,10 +101,7 @@ pub async fn reserve_at_office(
             context.store_for(event, None, command).await?;
             unused.push(seed.order_id(number));
         }
-        context
-            .backend
-            .catch_up(SYSTEM, context.config.limits.deadline)
-            .await?;
+        context.backend.catch_up(SYSTEM, context.config.limits.deadline).await?;
     }
     let mut attempts = Attempts {
         context,
@@ -122,9 +111,7 @@ pub async fn reserve_at_office(
         pass: None,
         plan: &plan,
         instead_of: None,
-        voucher: earlier
-            .as_deref()
-            .and_then(|it| kept_code(context, it, wish.buyer)),
+        voucher: earlier.as_deref().and_then(|it| kept_code(context, it, wish.buyer)),
         office: Some(wish.office),
         source: earlier.as_ref().map(|it| it.source).unwrap_or_default(),
         deadline: Instant::now() + context.config.limits.deadline,
@@ -152,11 +139,7 @@ pub async fn reserve_at_office(
 
 /// Looks up the unpaid box office reservation that a new reservation replaces. The clerk needs only the right to cancel the old
 /// reservation, because the new reservation takes over nothing but its seats.
-async fn replaced(
-    context: &Context,
-    record: &EventRecord,
-    id: &str,
-) -> Result<Box<Order>, Problem> {
+async fn replaced(context: &Context, record: &EventRecord, id: &str) -> Result<Box<Order>, Problem> {
     let (found, _) = with_event(context, id, true).await?;
     if found.event() != record.plan.event {
         return Err(unknown_order());
@@ -214,30 +197,14 @@ fn with_standby_seats(record: &EventRecord) -> Cow<'_, EventRecord> {
 }
 
 /// Whether a box office request with the idempotency key `key` has opened an order that still exists.
-pub async fn has_order(
-    context: &Context,
-    record: &EventRecord,
-    buyer: BuyerId,
-    key: &str,
-) -> Result<bool, Problem> {
+pub async fn has_order(context: &Context, record: &EventRecord, buyer: BuyerId, key: &str) -> Result<bool, Problem> {
     let seed = seed(context, record, buyer, key).await?;
     Ok(seed.find_order(context).await?.is_some())
 }
 
-pub(super) async fn seed(
-    context: &Context,
-    record: &EventRecord,
-    buyer: BuyerId,
-    key: &str,
-) -> Result<Seed, Problem> {
+pub(super) async fn seed(context: &Context, record: &EventRecord, buyer: BuyerId, key: &str) -> Result<Seed, Problem> {
     let (plan, person) = (&record.plan, Claimant::Person(buyer));
     let home = context.current_home(plan, person).await?;
     let home = home.unwrap_or_else(|| registrar(plan, person));
-    Ok(Seed::new(
-        &*context.backend,
-        plan.event,
-        buyer,
-        home,
-        Some(key),
-    ))
+    Ok(Seed::new(&*context.backend, plan.event, buyer, home, Some(key)))
 }

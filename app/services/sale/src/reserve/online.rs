@@ -173,8 +173,7 @@ pub(super) async fn hold_seats(
         Box::pin(hold.confirm_extras(opened.id)).await?;
     }
     if (hold.voucher.is_some() || has_areas && hold.replaced.is_some())
-        && let FoundOrder::Open(order) =
-            Box::pin(wait_until_held(&context.core()?, opened.id, buyer)).await?
+        && let FoundOrder::Open(order) = Box::pin(wait_until_held(&context.core()?, opened.id, buyer)).await?
     {
         return Ok(answer_at_order_prices(&places, &order));
     }
@@ -218,12 +217,7 @@ struct HoldRequest<'a> {
 impl HoldRequest<'_> {
     /// Finds the open order that an earlier hold request with the same `Idempotency-Key` has created; `None` if there is no such order.
     async fn find_repeated(&self) -> Result<Option<Box<Order>>, Problem> {
-        let Some(id) = self
-            .seed
-            .find_order(self.context)
-            .await?
-            .map(|order| order.id)
-        else {
+        let Some(id) = self.seed.find_order(self.context).await?.map(|order| order.id) else {
             return Ok(None);
         };
         // Other shards may still hold their seats for it.
@@ -255,9 +249,7 @@ impl HoldRequest<'_> {
     /// requests can each pass the first check, [`Self::check_extras`], and still exceed a limit together.
     async fn confirm_extras(&self, order: OrderId) -> Result<(), Problem> {
         let context = self.context.core()?;
-        match extras::check_alone(&context, self.record, self.request, self.buyer, Some(order))
-            .await
-        {
+        match extras::check_alone(&context, self.record, self.request, self.buyer, Some(order)).await {
             Err(problem) if problem.code().status.is_client_error() => {
                 close_refused(self.context, order, self.buyer).await;
                 Err(problem)
@@ -324,19 +316,8 @@ impl HoldRequest<'_> {
         };
         opened.map_err(|problem| {
             let percent = admitted.map_or(ALL_PERCENT, |it| it.ceiling_percent);
-            let named = if plan.best_available {
-                &[]
-            } else {
-                plan.first_legs()
-            };
-            tiers::explain(
-                self.context,
-                self.record,
-                problem,
-                named,
-                self.replaced,
-                percent,
-            )
+            let named = if plan.best_available { &[] } else { plan.first_legs() };
+            tiers::explain(self.context, self.record, problem, named, self.replaced, percent)
         })
     }
 }
@@ -349,9 +330,9 @@ fn can_result_in(request: &ReserveRequest, record: &EventRecord, order: &Order) 
     let legs = order.held_legs();
     let is_held = |(section, seat): (SectionNo, SeatNo)| {
         legs.iter().any(|leg| {
-                leg.section == section
-                    && matches!(&leg.seats, LegSeats::Numbered(seats) if seats.as_slice().contains(&seat))
-            })
+            leg.section == section
+                && matches!(&leg.seats, LegSeats::Numbered(seats) if seats.as_slice().contains(&seat))
+        })
     };
     let mut named = request.seat_ids.iter().map(|id| named_seat(record, id));
     count == usize::from(order.seat_count()) && named.all(|seat| seat.is_some_and(is_held))
@@ -368,15 +349,8 @@ pub(super) fn answer_at_order_prices(places: &Places<'_>, order: &Order) -> Rese
     }
 }
 
-fn answer_at_section_prices(
-    places: &Places<'_>,
-    order: OrderId,
-    held: &HeldOrder,
-) -> ReserveAnswer {
-    let prices = held
-        .legs
-        .iter()
-        .map(|leg| leg.price_each.times(leg.seats.count()));
+fn answer_at_section_prices(places: &Places<'_>, order: OrderId, held: &HeldOrder) -> ReserveAnswer {
+    let prices = held.legs.iter().map(|leg| leg.price_each.times(leg.seats.count()));
     let amount: Money = prices.sum();
     ReserveAnswer {
         order_id: text::id(order.0),

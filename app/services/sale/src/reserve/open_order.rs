@@ -6,9 +6,7 @@ use base::rejections::unexpected_acceptance;
 use catalogue::backend::BackendError;
 use catalogue::text;
 use futures::future::join_all;
-use ledger::command::{
-    CloseReason, Command, HoldLeg, LegWant, OfficeOrder, OpenOrder, QueuePass, VoucherCode,
-};
+use ledger::command::{CloseReason, Command, HoldLeg, LegWant, OfficeOrder, OpenOrder, QueuePass, VoucherCode};
 use ledger::orders::Order;
 use ledger::outcome::{Acceptance, HeldLeg};
 use ledger::{BuyerId, EventId, LegKey, OrderId, Rejection, SourceId, Timestamp};
@@ -72,10 +70,7 @@ pub(crate) async fn open_order(
         source: order.source,
     }));
     let left = deadline.saturating_duration_since(Instant::now());
-    let opened = context
-        .backend
-        .propose(order.id.home(), command, left)
-        .await;
+    let opened = context.backend.propose(order.id.home(), command, left).await;
     let opened = opened.map_err(|error| {
         Failure::Problem(match error {
             BackendError::OutcomeUnknown => outcome_unknown(order.id),
@@ -137,12 +132,7 @@ async fn hold_legs(
             probes::reached(probes::Mark::HalfHeld);
             tracing::debug!(order = %order.id, %error, "a shard did not answer; the order may be incomplete");
             if !keyed {
-                propose_in_background(
-                    context,
-                    order.id,
-                    close(order.id, order.buyer, CloseReason::Cancelled),
-                )
-                .await;
+                propose_in_background(context, order.id, close(order.id, order.buyer, CloseReason::Cancelled)).await;
             }
             Err(Failure::Problem(outcome_unknown(order.id)))
         }

@@ -110,8 +110,7 @@ fn nearest(rows: &[Vec<Cell>], from: usize, group: &Range<usize>) -> Option<(usi
         let starts = 0..(row.len() + 1).saturating_sub(group.len());
         let places = starts.map(|start| start..start + group.len());
         let fits = |place: &Range<usize>| {
-            row[place.clone()].iter().all(|cell| *cell == Cell::Free)
-                && left_alone(row, place).is_none()
+            row[place.clone()].iter().all(|cell| *cell == Cell::Free) && left_alone(row, place).is_none()
         };
         places.filter(fits).map(move |place| (number, place))
     });

@@ -35,9 +35,7 @@ pub(crate) fn check(
             .into_iter()
             .filter_map(|(section, seat)| Some((section, seat?)));
         let wanted = plan.first_legs().iter().flat_map(|leg| match &leg.want {
-            Want::Seats { section, seats } => {
-                Vec::from_iter(seats.as_slice().iter().map(|it| (*section, *it)))
-            }
+            Want::Seats { section, seats } => Vec::from_iter(seats.as_slice().iter().map(|it| (*section, *it))),
             _ => Vec::new(),
         });
         BTreeSet::from_iter(held) == BTreeSet::from_iter(wanted)
@@ -79,9 +77,7 @@ pub(crate) fn check(
             cells.all(|cell| matches!(cell, Cell::Free | Cell::FreeWheelchair))
         };
         // Seats that are taken are refused by the ledger, which knows best.
-        let refused = rows
-            .filter(is_free)
-            .and_then(|rows| orphan_rule::check(&rows, &chosen));
+        let refused = rows.filter(is_free).and_then(|rows| orphan_rule::check(&rows, &chosen));
         let id = |at: At| id_of(record, *section, grid, at);
         match refused {
             Some(refused) => {
@@ -96,17 +92,10 @@ pub(crate) fn check(
     };
     let detail = format!("{seat} would stay free alone");
     let problem = Problem::new(Code::SINGLE_SEAT_LEFT, detail);
-    Err(problem
-        .with("seat_id", seat)
-        .with("available_alternatives", instead))
+    Err(problem.with("seat_id", seat).with("available_alternatives", instead))
 }
 
-fn id_of(
-    record: &EventRecord,
-    section: SectionNo,
-    grid: &Grid,
-    (row, column): At,
-) -> Option<String> {
+fn id_of(record: &EventRecord, section: SectionNo, grid: &Grid, (row, column): At) -> Option<String> {
     let cell = row * usize::from(grid.seats_per_row) + column;
     seat_id(record, section, SeatNo(u16::try_from(cell).ok()?))
 }

@@ -15,9 +15,7 @@ use ledger::events::{EventPlan, Grid, Layout, SectionPlan};
 use ledger::limits::SEATS_PER_LEG_MAX;
 use ledger::outcome::LegSeats;
 use ledger::seats::{SeatStatus, SeatTable};
-use ledger::{
-    BuyerId, EventId, LegKey, OrderId, SeatNo, SectionKey, SectionNo, ShardId, Timestamp, version,
-};
+use ledger::{BuyerId, EventId, LegKey, OrderId, SeatNo, SectionKey, SectionNo, ShardId, Timestamp, version};
 
 pub(crate) const ATTEMPTS_MAX: usize = 4;
 
@@ -25,18 +23,12 @@ pub(crate) const ATTEMPTS_MAX: usize = 4;
 const SECTIONS_AT_ONCE: usize = 16;
 
 /// The searches for `count` seats: one for each leg that they fill. Only the first is for a wheelchair space.
-pub fn best_wants(
-    sections: &[SectionNo],
-    count: u8,
-    accessible: bool,
-) -> impl Iterator<Item = Want> {
-    (0..count)
-        .step_by(SEATS_PER_LEG_MAX)
-        .map(move |found| Want::Best {
-            sections: sections.to_vec(),
-            count: (count - found).min(SEATS_PER_LEG_MAX as u8),
-            accessible: accessible && found == 0,
-        })
+pub fn best_wants(sections: &[SectionNo], count: u8, accessible: bool) -> impl Iterator<Item = Want> {
+    (0..count).step_by(SEATS_PER_LEG_MAX).map(move |found| Want::Best {
+        sections: sections.to_vec(),
+        count: (count - found).min(SEATS_PER_LEG_MAX as u8),
+        accessible: accessible && found == 0,
+    })
 }
 
 pub struct Search<'a> {
@@ -49,11 +41,7 @@ pub struct Search<'a> {
 
 impl Search<'_> {
     /// Finds up to [`ATTEMPTS_MAX`] alternative groups of seats, the best first. Empty if only excluded seats are available.
-    pub fn attempts(
-        &self,
-        context: &SaleContext,
-        record: &EventRecord,
-    ) -> Result<Vec<Vec<LegWant>>, Problem> {
+    pub fn attempts(&self, context: &SaleContext, record: &EventRecord) -> Result<Vec<Vec<LegWant>>, Problem> {
         let mut found = Vec::new();
         for part in self.sections.chunk_by(|(one, _), (next, _)| one == next) {
             for sections in part.chunks(SECTIONS_AT_ONCE) {
@@ -93,13 +81,9 @@ impl Search<'_> {
             event: record.plan.event,
             section,
         };
-        let states = seats
-            .section(key)
-            .into_iter()
-            .flat_map(|section| section.states());
-        let is_wanted = |seat: SeatNo, status| {
-            status == Some(SeatStatus::Available) && !self.except.contains(&(section, seat))
-        };
+        let states = seats.section(key).into_iter().flat_map(|section| section.states());
+        let is_wanted =
+            |seat: SeatNo, status| status == Some(SeatStatus::Available) && !self.except.contains(&(section, seat));
         let cells = (0..).map(SeatNo).zip(states);
         let blocked = cells.filter(|(seat, status)| !is_wanted(*seat, *status));
         let layout = Layout::Seated(Grid {
@@ -115,12 +99,7 @@ impl Search<'_> {
 
     /// Finds up to `max` groups of the best available seats, with no seat in two groups. Each group is held in a temporary seat table, so
     /// that the next search skips it. The returned section numbers are indexes into `sections`.
-    fn search(
-        &self,
-        record: &EventRecord,
-        sections: Vec<SectionPlan>,
-        max: usize,
-    ) -> Vec<Vec<(SectionNo, LegSeats)>> {
+    fn search(&self, record: &EventRecord, sections: Vec<SectionPlan>, max: usize) -> Vec<Vec<(SectionNo, LegSeats)>> {
         let event = EventId(1);
         let numbers = (0..sections.len()).map(|number| SectionNo(number as u16));
         let numbers: Vec<SectionNo> = numbers.collect();

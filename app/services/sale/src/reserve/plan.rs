@@ -14,9 +14,7 @@ use catalogue::EventRecord;
 use catalogue::seat_ids::{parse_seat_id, seat_no};
 use ledger::command::{LegWant, Want};
 use ledger::events::{ALL_PERCENT, Grid, Layout, SectionPlan};
-use ledger::limits::{
-    LEGS_PER_ORDER_MAX, SEATS_PER_LEG_MAX, SEATS_PER_ORDER_MAX, SECTIONS_PER_EVENT_MAX,
-};
+use ledger::limits::{LEGS_PER_ORDER_MAX, SEATS_PER_LEG_MAX, SEATS_PER_ORDER_MAX, SECTIONS_PER_EVENT_MAX};
 use ledger::outcome::Rejection;
 use ledger::seat_list::SeatList;
 use ledger::{Money, SeatNo, SectionNo, ShardId};
@@ -65,21 +63,9 @@ pub(crate) fn plan(
     let best_sections = request.best_available.as_ref();
     let best_sections = best_sections.map_or(0, |best| best.sections.len());
     for (field, length, max) in [
-        (
-            "seat_ids",
-            request.seat_ids.len(),
-            usize::from(SEATS_PER_ORDER_MAX),
-        ),
-        (
-            "general_admission",
-            request.general_admission.len(),
-            LEGS_PER_ORDER_MAX,
-        ),
-        (
-            "best_available.sections",
-            best_sections,
-            SECTIONS_PER_EVENT_MAX,
-        ),
+        ("seat_ids", request.seat_ids.len(), usize::from(SEATS_PER_ORDER_MAX)),
+        ("general_admission", request.general_admission.len(), LEGS_PER_ORDER_MAX),
+        ("best_available.sections", best_sections, SECTIONS_PER_EVENT_MAX),
     ] {
         if length > max {
             return Err(Problem::field(field, format!("at most {max} entries")));
@@ -97,11 +83,7 @@ pub(crate) fn plan(
             "seat_ids, general_admission or best_available is needed",
         )),
         None => Ok(Plan {
-            attempts: vec![named_legs(
-                record,
-                &request.seat_ids,
-                &request.general_admission,
-            )?],
+            attempts: vec![named_legs(record, &request.seat_ids, &request.general_admission)?],
             best_available: false,
             possible: Vec::new(),
         }),
@@ -121,10 +103,7 @@ pub(super) fn for_office(
     };
     let (mut request, mut beside) = (request.clone(), Vec::new());
     let areas = &mut request.general_admission;
-    if request.best_available.is_some()
-        && areas.len() < LEGS_PER_ORDER_MAX
-        && areas.iter().all(is_area)
-    {
+    if request.best_available.is_some() && areas.len() < LEGS_PER_ORDER_MAX && areas.iter().all(is_area) {
         beside = named_legs(record, &[], &std::mem::take(areas))?;
     }
     let mut plan = plan(context, record, &request, seed, ALL_PERCENT)?;
@@ -135,27 +114,16 @@ pub(super) fn for_office(
 }
 
 /// Shards know the seat of an imported ticket only as blocked, which does not stop the box office or a promo code.
-pub(super) fn refuse_imported(
-    record: &EventRecord,
-    section: SectionNo,
-    seat: SeatNo,
-) -> Result<(), Problem> {
+pub(super) fn refuse_imported(record: &EventRecord, section: SectionNo, seat: SeatNo) -> Result<(), Problem> {
     if record.details.is_imported_seat((section, seat)) {
-        Err(problem_of(
-            Rejection::SeatNotAvailable { section, seat },
-            record,
-        ))
+        Err(problem_of(Rejection::SeatNotAvailable { section, seat }, record))
     } else {
         Ok(())
     }
 }
 
 /// Groups the requested seats into one leg for each section, and a further one whenever that is full. Seats and sections keep the sequence in which the request names them.
-fn named_legs(
-    record: &EventRecord,
-    seat_ids: &[String],
-    standing: &[StandingWant],
-) -> Result<Vec<LegWant>, Problem> {
+fn named_legs(record: &EventRecord, seat_ids: &[String], standing: &[StandingWant]) -> Result<Vec<LegWant>, Problem> {
     let mut sections: Vec<(SectionNo, SeatList)> = Vec::new();
     for (number, id) in seat_ids.iter().enumerate() {
         let field = || format!("seat_ids[{number}]");
@@ -170,20 +138,14 @@ fn named_legs(
             .ok_or_else(unknown)?;
         let plan = record.plan.section(section).ok_or_else(unknown)?;
         let Layout::Seated(Grid {
-            rows,
-            seats_per_row,
-            ..
+            rows, seats_per_row, ..
         }) = plan.layout
         else {
-            return Err(
-                Problem::new(Code::SEAT_UNKNOWN, "this section has no numbered seats").at(field()),
-            );
+            return Err(Problem::new(Code::SEAT_UNKNOWN, "this section has no numbered seats").at(field()));
         };
         let seat = seat_no(rows, seats_per_row, row, seat).ok_or_else(unknown)?;
         refuse_imported(record, section, seat).map_err(|why| why.at(field()))?;
-        let has_seat = |(known, list): &(SectionNo, SeatList)| {
-            *known == section && list.as_slice().contains(&seat)
-        };
+        let has_seat = |(known, list): &(SectionNo, SeatList)| *known == section && list.as_slice().contains(&seat);
         if sections.iter().any(has_seat) {
             return Err(Problem::field(field(), "this seat is listed twice"));
         }
@@ -204,9 +166,9 @@ fn named_legs(
     }
     for (number, want) in standing.iter().enumerate() {
         let field = |name: &str| format!("general_admission[{number}].{name}");
-        let section = record.section_no(&want.section).ok_or_else(|| {
-            Problem::new(Code::SECTION_UNKNOWN, "no such section").at(field("section"))
-        })?;
+        let section = record
+            .section_no(&want.section)
+            .ok_or_else(|| Problem::new(Code::SECTION_UNKNOWN, "no such section").at(field("section")))?;
         let plan = record
             .plan
             .section(section)
@@ -218,18 +180,13 @@ fn named_legs(
             ));
         };
         if !(1..=SEATS_PER_ORDER_MAX).contains(&u16::from(want.count)) {
-            return Err(Problem::field(
-                field("count"),
-                format!("1 to {SEATS_PER_ORDER_MAX}"),
-            ));
+            return Err(Problem::field(field("count"), format!("1 to {SEATS_PER_ORDER_MAX}")));
         }
-        if legs.iter().any(
-            |leg| matches!(leg.want, Want::Standing { section: known, .. } if known == section),
-        ) {
-            return Err(Problem::field(
-                field("section"),
-                "this section is listed twice",
-            ));
+        if legs
+            .iter()
+            .any(|leg| matches!(leg.want, Want::Standing { section: known, .. } if known == section))
+        {
+            return Err(Problem::field(field("section"), "this section is listed twice"));
         }
         legs.push(LegWant {
             shard: plan.shard,
@@ -294,8 +251,7 @@ fn best_attempts(
         if ceiling_percent < ALL_PERCENT {
             let counts = counts_by_section(context, record)?;
             candidates.sort_by_key(|it| {
-                available_below(&counts[usize::from(it.section.0)], ceiling_percent)
-                    < best.count.into()
+                available_below(&counts[usize::from(it.section.0)], ceiling_percent) < best.count.into()
             });
         }
         let sections = candidates.iter();
@@ -315,10 +271,7 @@ fn best_attempts(
     // Each shard with the rank of its best section.
     let mut shards: Vec<(ShardId, Rank, Vec<SectionNo>)> = Vec::new();
     for candidate in &candidates {
-        match shards
-            .iter_mut()
-            .find(|(shard, ..)| *shard == candidate.shard)
-        {
+        match shards.iter_mut().find(|(shard, ..)| *shard == candidate.shard) {
             Some((_, _, sections)) => sections.push(candidate.section),
             None => shards.push((candidate.shard, candidate.rank, vec![candidate.section])),
         }
@@ -379,10 +332,7 @@ pub fn named_seat(record: &EventRecord, id: &str) -> Option<(SectionNo, SeatNo)>
     Some((section, seat))
 }
 
-fn excepted_seats(
-    record: &EventRecord,
-    best: &BestAvailable,
-) -> Result<BTreeSet<(SectionNo, SeatNo)>, Problem> {
+fn excepted_seats(record: &EventRecord, best: &BestAvailable) -> Result<BTreeSet<(SectionNo, SeatNo)>, Problem> {
     let max = usize::from(SEATS_PER_ORDER_MAX);
     if best.except.len() > max {
         let detail = format!("at most {max} entries");
@@ -390,8 +340,7 @@ fn excepted_seats(
     }
     let seats = best.except.iter().enumerate().map(|(number, id)| {
         let field = format!("best_available.except[{number}]");
-        named_seat(record, id)
-            .ok_or_else(|| Problem::new(Code::SEAT_UNKNOWN, "no such seat").at(field))
+        named_seat(record, id).ok_or_else(|| Problem::new(Code::SEAT_UNKNOWN, "no such seat").at(field))
     });
     seats.collect()
 }
@@ -428,12 +377,7 @@ fn standing_attempts(
     areas.sort_by_key(|(section, plan)| {
         let is_home = plan.shard == seed.home;
         let is_last = is_home && !record.plan.rules.claimed_homes;
-        (
-            is_last,
-            record.seat_rank(plan.tier, plan.price),
-            !is_home,
-            *section,
-        )
+        (is_last, record.seat_rank(plan.tier, plan.price), !is_home, *section)
     });
     let leg = |(section, plan): (SectionNo, &SectionPlan)| {
         let count = best.count;
@@ -454,8 +398,7 @@ fn candidates(record: &EventRecord, best: &BestAvailable) -> Result<Vec<Candidat
         .iter()
         .zip(0..)
         .map(|(name, number)| (&**name, SectionNo(number)));
-    let known: BTreeMap<&str, SectionNo> =
-        sections.filter(|(name, _)| names.contains(name)).collect();
+    let known: BTreeMap<&str, SectionNo> = sections.filter(|(name, _)| names.contains(name)).collect();
     let mut wanted = BTreeSet::new();
     for (number, name) in best.sections.iter().enumerate() {
         let field = || format!("best_available.sections[{number}]");
@@ -467,10 +410,7 @@ fn candidates(record: &EventRecord, best: &BestAvailable) -> Result<Vec<Candidat
             .section(section)
             .is_some_and(|plan| matches!(plan.layout, Layout::Seated(_)));
         if !seated {
-            return Err(Problem::field(
-                field(),
-                "this section has no numbered seats",
-            ));
+            return Err(Problem::field(field(), "this section has no numbered seats"));
         }
         wanted.insert(section);
     }
@@ -523,9 +463,7 @@ fn best_free(
         let first_leg = best.count.min(SEATS_PER_LEG_MAX as u8);
         seats.best_free(sections, first_leg, best.accessible)
     }) {
-        Ok(Some((tier, price, distance))) => {
-            Free::Seats(record.seat_rank(tier, price), distance / SIMILAR_DISTANCE)
-        }
+        Ok(Some((tier, price, distance))) => Free::Seats(record.seat_rank(tier, price), distance / SIMILAR_DISTANCE),
         Ok(None) => Free::None,
         Err(_) => Free::Unknown,
     }

@@ -10,12 +10,7 @@ use ledger::command::{CloseReason, LegWant};
 use super::alternatives;
 use super::open_order::NewOrder;
 
-pub(crate) fn refusal(
-    context: &SaleContext,
-    record: &EventRecord,
-    order: &NewOrder<'_>,
-    why: Rejection,
-) -> Problem {
+pub(crate) fn refusal(context: &SaleContext, record: &EventRecord, order: &NewOrder<'_>, why: Rejection) -> Problem {
     let taken = match why {
         // The catalogue has the event, and its shard has not installed it yet.
         Rejection::EventUnknown => {
@@ -39,22 +34,14 @@ pub(crate) fn refusal(
 /// sell only a percentage of the seats.
 pub(crate) fn within_share(problem: Problem) -> Problem {
     if problem.code() == Code::NOT_ENOUGH_SEATS {
-        problem.restated(
-            Code::PHASE_SHARE_SOLD,
-            "the share of this phase has no such seats left",
-        )
+        problem.restated(Code::PHASE_SHARE_SOLD, "the share of this phase has no such seats left")
     } else {
         problem
     }
 }
 
 /// The refusal of a seat that is already taken.
-pub(crate) fn taken(
-    context: &SaleContext,
-    record: &EventRecord,
-    legs: &[LegWant],
-    why: Rejection,
-) -> Problem {
+pub(crate) fn taken(context: &SaleContext, record: &EventRecord, legs: &[LegWant], why: Rejection) -> Problem {
     with_alternatives(problem_of(why, record), context, record, legs, why)
 }
 
@@ -73,11 +60,10 @@ fn with_alternatives(
 pub fn problem_of(rejection: Rejection, event: &EventRecord) -> Problem {
     let problem = rejections::problem(rejection);
     let (section, seat) = match rejection {
-        Rejection::SeatNotAvailable { section, seat }
-        | Rejection::SeatUnknown { section, seat } => (section, Some(seat)),
-        Rejection::SectionUnknown { section } | Rejection::AreaNotOnSale { section } => {
-            (section, None)
+        Rejection::SeatNotAvailable { section, seat } | Rejection::SeatUnknown { section, seat } => {
+            (section, Some(seat))
         }
+        Rejection::SectionUnknown { section } | Rejection::AreaNotOnSale { section } => (section, None),
         _ => return problem,
     };
     match seat.and_then(|seat| seat_id(event, section, seat)) {

@@ -73,10 +73,7 @@ pub(crate) fn has_seat(order: &Order, section: SectionNo, seat: SeatNo) -> bool 
 }
 
 /// Holds the seats in a new order that replaces `earlier`.
-pub(crate) async fn open_instead(
-    attempts: &Attempts<'_>,
-    earlier: &Order,
-) -> Result<Opened, Problem> {
+pub(crate) async fn open_instead(attempts: &Attempts<'_>, earlier: &Order) -> Result<Opened, Problem> {
     let legs = attempts.plan.first_legs();
     if is_same(legs, earlier) {
         return Ok(Opened {
@@ -110,12 +107,7 @@ pub(crate) async fn open_instead(
         return Err(Problem::new(Code::ORDER_NOT_REPLACEABLE, detail));
     }
     if let Some(taken) = taken_by_others(attempts, legs, earlier)? {
-        return Err(refusal::taken(
-            attempts.context,
-            attempts.record,
-            legs,
-            taken,
-        ));
+        return Err(refusal::taken(attempts.context, attempts.record, legs, taken));
     }
     end(attempts, earlier).await?;
     wait_until_free(attempts, earlier).await;
@@ -143,11 +135,7 @@ fn is_same(legs: &[LegWant], earlier: &Order) -> bool {
 }
 
 /// Whether the new order needs seats or standing places that the earlier order still holds.
-fn needs_seats_of(
-    attempts: &Attempts<'_>,
-    legs: &[LegWant],
-    earlier: &Order,
-) -> Result<bool, Problem> {
+fn needs_seats_of(attempts: &Attempts<'_>, legs: &[LegWant], earlier: &Order) -> Result<bool, Problem> {
     let needs = |leg: &LegWant| match &leg.want {
         Want::Seats { section, seats } => {
             let mut seats = seats.as_slice().iter();
@@ -162,26 +150,17 @@ fn needs_seats_of(
                 let section = ledger.seats().section(key);
                 section.map(|section| section.counts().available)
             })?;
-            let has_places = earlier
-                .held_legs()
-                .iter()
-                .any(|leg| leg.section == *section);
+            let has_places = earlier.held_legs().iter().any(|leg| leg.section == *section);
             Ok(has_places && left.is_some_and(|left| left < u32::from(*count)))
         }
         Want::Best { .. } => Ok(false),
     };
     let mut answers = legs.iter().map(needs);
-    answers
-        .find(|needs| *needs != Ok(false))
-        .unwrap_or(Ok(false))
+    answers.find(|needs| *needs != Ok(false)).unwrap_or(Ok(false))
 }
 
 /// The first wanted seat that another buyer has taken, according to the local replicas.
-fn taken_by_others(
-    attempts: &Attempts<'_>,
-    legs: &[LegWant],
-    earlier: &Order,
-) -> Result<Option<Rejection>, Problem> {
+fn taken_by_others(attempts: &Attempts<'_>, legs: &[LegWant], earlier: &Order) -> Result<Option<Rejection>, Problem> {
     for leg in legs {
         let Want::Seats { section, seats } = &leg.want else {
             continue;
@@ -194,8 +173,7 @@ fn taken_by_others(
             let known = ledger.seats().section(key)?;
             let mut seats = seats.as_slice().iter();
             seats.find(|seat| {
-                known.state_of(**seat) != Some(SeatStatus::Available)
-                    && !has_seat(earlier, *section, **seat)
+                known.state_of(**seat) != Some(SeatStatus::Available) && !has_seat(earlier, *section, **seat)
             })
         })?;
         if let Some(seat) = taken {
@@ -217,11 +195,7 @@ pub(super) async fn end(attempts: &Attempts<'_>, earlier: &Order) -> Result<(), 
     };
     let left = attempts.deadline.saturating_duration_since(Instant::now());
     let home = earlier.id.home();
-    let closed = attempts
-        .context
-        .backend
-        .propose(home, command, left)
-        .await?;
+    let closed = attempts.context.backend.propose(home, command, left).await?;
     match closed.outcome {
         // It has expired in the meantime.
         Ok(_) | Err(Rejection::OrderClosed { .. }) => Ok(()),
@@ -230,11 +204,7 @@ pub(super) async fn end(attempts: &Attempts<'_>, earlier: &Order) -> Result<(), 
 }
 
 /// Cancels a buyer's unpaid order after the order that replaces it has been opened.
-async fn end_after(
-    attempts: &Attempts<'_>,
-    earlier: &Order,
-    opened: Opened,
-) -> Result<Opened, Problem> {
+async fn end_after(attempts: &Attempts<'_>, earlier: &Order, opened: Opened) -> Result<Opened, Problem> {
     let Err(problem) = end(attempts, earlier).await else {
         return Ok(opened);
     };
@@ -247,11 +217,7 @@ async fn end_after(
         };
         let deadline = attempts.context.config.limits.deadline;
         let home = opened.id.home();
-        attempts
-            .context
-            .backend
-            .propose(home, command, deadline)
-            .await?;
+        attempts.context.backend.propose(home, command, deadline).await?;
         return Err(problem);
     }
     // The new order is complete. The earlier one ends at its deadline.

@@ -37,10 +37,7 @@ pub(super) async fn reserve(
         Some(id) => replace::replaced(context, record.plan.event, buyer, id).await?,
         None => None,
     };
-    let typed = match (
-        check(context, record, buyer, request, replaced.as_deref()).await,
-        key,
-    ) {
+    let typed = match (check(context, record, buyer, request, replaced.as_deref()).await, key) {
         // A repeated request keeps a type that its order has, even if the type was retired since.
         (Err(problem), Some(key)) => {
             let seed = office::seed(context, record, buyer, key).await?;
@@ -52,10 +49,7 @@ pub(super) async fn reserve(
     let answer = hold_seats(sale, caller, buyer, key, request).await?;
     let id = text::parse_order(&answer.order_id).ok_or_else(unknown_order)?;
     match set(context, id, buyer, typed).await {
-        Ok(Some(order)) => Ok(answer_at_order_prices(
-            &Places::of(context, record)?,
-            &order,
-        )),
+        Ok(Some(order)) => Ok(answer_at_order_prices(&Places::of(context, record)?, &order)),
         Ok(None) => Ok(answer),
         Err(problem) => {
             tracing::debug!(order = %id, ?problem, "the ticket types of a new order may not be set");
@@ -86,11 +80,7 @@ async fn check(
         match held {
             LegSeats::Standing(count) => seats.extend((0..count).map(|_| ((section, None), None))),
             LegSeats::Numbered(list) => {
-                seats.extend(
-                    list.as_slice()
-                        .iter()
-                        .map(|it| ((section, Some(*it)), None)),
-                );
+                seats.extend(list.as_slice().iter().map(|it| ((section, Some(*it)), None)));
             }
         }
     }
@@ -102,12 +92,7 @@ async fn check(
         // Named types take the last places of a section.
         let untyped = seats.iter_mut().rev().filter(|it| it.1.is_none());
         let mut untyped = untyped.filter(|it| [standing, seat].contains(&Some(it.0)));
-        let missing = || {
-            Problem::field(
-                field.clone(),
-                "1 to as many places as the request has there",
-            )
-        };
+        let missing = || Problem::field(field.clone(), "1 to as many places as the request has there");
         if want.count == 0 {
             return Err(missing());
         }
@@ -132,8 +117,7 @@ async fn set(
     let FoundOrder::Open(order) = wait_until_held(context, id, buyer).await? else {
         return Ok(None);
     };
-    let Some(types) = changed_types(&order, typed).filter(|_| order.phase() == OrderPhase::Held)
-    else {
+    let Some(types) = changed_types(&order, typed).filter(|_| order.phase() == OrderPhase::Held) else {
         return Ok(Some(order));
     };
     let command = Command::SetTicketTypes {
@@ -142,12 +126,7 @@ async fn set(
         types,
     };
     let (home, deadline) = (id.home(), context.config.limits.deadline);
-    match context
-        .backend
-        .propose(home, command, deadline)
-        .await?
-        .outcome
-    {
+    match context.backend.propose(home, command, deadline).await?.outcome {
         Ok(_) | Err(Rejection::OrderAwaitsTransfer) => {}
         Err(why) => return Err(rejections::problem(why)),
     }

@@ -55,10 +55,7 @@ pub(super) fn tier_instead_of(
 /// How many tickets the box office can still sell in an area. This is the number available in the area's last price tier, because that tier
 /// is limited only by the area's capacity.
 pub fn office_places(area: &AreaDetails, by_section: &[CountsView]) -> u64 {
-    let last = area
-        .tiers
-        .last()
-        .filter(|_| area.audience != Audience::Closed);
+    let last = area.tiers.last().filter(|_| area.audience != Audience::Closed);
     let counts = last.and_then(|tier| by_section.get(usize::from(tier.section.0)));
     counts.map_or(0, |it| it.available)
 }
@@ -116,8 +113,7 @@ pub(super) fn explain(
         .iter()
         .copied()
         .min_by_key(|&section| left(section) - added(&|it| it == section));
-    let Some((section, area)) = tightest.and_then(|it| Some((it, record.details.area_of(it)?)))
-    else {
+    let Some((section, area)) = tightest.and_then(|it| Some((it, record.details.area_of(it)?))) else {
         return by_share(problem);
     };
     let pools = |section| plan.area(section).map_or(&[][..], |it| &it.pools[..]);
@@ -126,8 +122,7 @@ pub(super) fn explain(
     let has_ended = plan
         .area(section)
         .is_some_and(|it| now >= it.ends_at || it.audience == Audience::Closed);
-    let is_sold =
-        matches!(area.audience, Audience::Public | Audience::Code) && (is_short || has_ended);
+    let is_sold = matches!(area.audience, Audience::Public | Audience::Code) && (is_short || has_ended);
     let position = area.tiers.iter().position(|it| it.section == section);
     let mut later = area
         .tiers
@@ -142,9 +137,7 @@ pub(super) fn explain(
         problem
     };
     match next.and_then(|it| Some((record.section_name(it), plan.section(it)?.price))) {
-        Some((name, price)) => {
-            problem.with("next_tier", json!({"section": name, "price": price.0}))
-        }
+        Some((name, price)) => problem.with("next_tier", json!({"section": name, "price": price.0})),
         None if area.is_extra() => problem,
         None => by_share(problem),
     }

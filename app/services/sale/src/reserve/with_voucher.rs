@@ -39,9 +39,7 @@ pub(crate) fn find(
 pub(crate) fn opens_early(record: &EventRecord, code: Option<VoucherCode>, now: Timestamp) -> bool {
     let rules = &record.plan.rules;
     let voucher = code.and_then(|code| rules.voucher(code.voucher));
-    rules.sale == Sale::Scheduled
-        && now < rules.opens_at
-        && voucher.is_some_and(|voucher| voucher.opens_early(now))
+    rules.sale == Sale::Scheduled && now < rules.opens_at && voucher.is_some_and(|voucher| voucher.opens_early(now))
 }
 
 /// Plans a request for the best seats among those reserved for a promo code's holders. `None` if none are left, or if the request asks
@@ -75,8 +73,7 @@ pub(crate) fn kept_plan(
             Some(Layout::Seated(grid)) => grid.seats_per_row.max(1),
             _ => 1,
         };
-        first.1.0 / seats_per_row == last.1.0 / seats_per_row
-            && usize::from(last.1.0 - first.1.0) + 1 == group.len()
+        first.1.0 / seats_per_row == last.1.0 / seats_per_row && usize::from(last.1.0 - first.1.0) + 1 == group.len()
     });
     for groups in [&mut side_by_side, &mut others] {
         let at = seed.shard_offset() % groups.len().max(1);

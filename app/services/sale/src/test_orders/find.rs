@@ -106,9 +106,7 @@ fn marked(context: &Context) -> Result<Vec<TestOrder>, Problem> {
     for shard in context.router()?.shards() {
         context.read(shard, |ledger, _| {
             orders.extend(ledger.open_test_orders().map(|order| {
-                let source = order
-                    .exchanged_from()
-                    .map_or(Source::Payment, |_| Source::Exchange);
+                let source = order.exchanged_from().map_or(Source::Payment, |_| Source::Exchange);
                 TestOrder::new(ledger, order, source)
             }));
         })?;
@@ -118,15 +116,10 @@ fn marked(context: &Context) -> Result<Vec<TestOrder>, Problem> {
 
 /// The orders that nothing but the credit of `account` has paid for, if all of that credit is test money. `granted` is what test orders
 /// have granted to the account. A balance does not record its origins, so the orders of a buyer who has also had real credit stay.
-async fn paid_with_test_credit(
-    live: &Context,
-    account: Account,
-    granted: Money,
-) -> Result<Vec<TestOrder>, Problem> {
+async fn paid_with_test_credit(live: &Context, account: Account, granted: Money) -> Result<Vec<TestOrder>, Problem> {
     let has_money = |ledger: &Ledger, order: &Order| ledger.money_of(order).paid.is_positive();
     for (event, id) in granting_orders(live, account).await? {
-        let is_real =
-            |ledger: &Ledger, it: &Order| has_money(ledger, it) && !ledger.is_test_order(it);
+        let is_real = |ledger: &Ledger, it: &Order| has_money(ledger, it) && !ledger.is_test_order(it);
         if read_order(live, event, id, is_real).await? != Some(false) {
             return Ok(Vec::new());
         }

@@ -16,15 +16,9 @@ use crate::orders::contact::order_contact;
 pub async fn show(context: &Context, caller: Caller) -> Result<TestOrderList, Problem> {
     let rights = context.rights(&caller);
     if !rights.may_somewhere(Task::House) {
-        return Err(Problem::new(
-            Code::ROLE_MISSING,
-            "only an admin may do this",
-        ));
+        return Err(Problem::new(Code::ROLE_MISSING, "only an admin may do this"));
     }
-    Box::pin(of_houses(context, |house| {
-        rights.may_in(Task::House, house)
-    }))
-    .await
+    Box::pin(of_houses(context, |house| rights.may_in(Task::House, house))).await
 }
 
 /// The test orders of the houses for which `is_wanted` holds. It checks no rights.
@@ -39,9 +33,7 @@ pub async fn of_houses(
     let mut orders = Box::pin(find(context, is_own)).await?;
     let mut doubtful = unmarked(context)?;
     doubtful.retain(|order| {
-        let house = context
-            .any_event(order.event)
-            .map(|it| HouseId(it.organizer()));
+        let house = context.any_event(order.event).map(|it| HouseId(it.organizer()));
         house.is_some_and(|it| is_wanted(it) && context.is_test_mode(Some(it)))
     });
     for list in [&mut orders, &mut doubtful] {
@@ -63,9 +55,7 @@ pub async fn of_houses(
             },
         })
     };
-    let listed = |all: &[TestOrder]| {
-        Vec::from_iter(all.iter().take(TEST_ORDERS_LISTED_MAX).filter_map(view))
-    };
+    let listed = |all: &[TestOrder]| Vec::from_iter(all.iter().take(TEST_ORDERS_LISTED_MAX).filter_map(view));
     Ok(TestOrderList {
         orders: listed(&orders),
         total: orders.len() as u64,

@@ -69,8 +69,7 @@ pub fn void_after_going_live(context: &Context) -> BoxFuture<'_, Result<(), Prob
     Box::pin(async move {
         let mut live_accounts = context.accounts.iter().collect::<Vec<_>>();
         live_accounts.retain(|it| it.gateway.mode() == AccountMode::Live);
-        let lacks_provider =
-            (context.accounts.iter()).any(|it| it.gateway.checkout() == Checkout::Unavailable);
+        let lacks_provider = (context.accounts.iter()).any(|it| it.gateway.checkout() == Checkout::Unavailable);
         let may_be_live = lacks_provider || !live_accounts.is_empty();
         if !may_be_live || context.backend.version() < version::TEST_PAYMENTS {
             return Ok(());
@@ -84,13 +83,10 @@ pub fn void_after_going_live(context: &Context) -> BoxFuture<'_, Result<(), Prob
             context.backend.catch_up(shard, deadline).await?;
         }
         let has_gone_live = |order: &TestOrder| {
-            let house = context
-                .any_event(order.event)
-                .map(|it| HouseId(it.organizer()));
+            let house = context.any_event(order.event).map(|it| HouseId(it.organizer()));
             let mut names = live_accounts.iter().map(|it| &it.name);
-            house.is_some_and(|it| {
-                context.mode_of_house(Some(it)) == AccountMode::Live || context.lacks_provider(it.0)
-            }) || names.any(|name| order.account.as_ref() == Some(name))
+            house.is_some_and(|it| context.mode_of_house(Some(it)) == AccountMode::Live || context.lacks_provider(it.0))
+                || names.any(|name| order.account.as_ref() == Some(name))
         };
         let (mut failed, mut result) = (BTreeSet::new(), Ok(()));
         for order in find(context, has_gone_live).await? {
@@ -135,30 +131,18 @@ async fn void(context: &Context, order: &TestOrder) -> Result<(), Problem> {
     let located = located.as_ref().unwrap_or(context);
     let cleared = outflows::check(located, order.id, Outflow::Refund(refund)).await?;
     let (home, deadline) = (order.id.home(), context.config.limits.deadline);
-    let committed = located
-        .backend
-        .propose(home, cleared.into_command(), deadline);
-    committed
-        .await?
-        .outcome
-        .map(drop)
-        .map_err(rejections::problem)
+    let committed = located.backend.propose(home, cleared.into_command(), deadline);
+    committed.await?.outcome.map(drop).map_err(rejections::problem)
 }
 
 /// Refunds the test payment behind an order, which can belong to an earlier order of its exchanges.
-async fn reverse_payment(
-    context: &Context,
-    mut event: EventId,
-    mut id: OrderId,
-) -> Result<(), Problem> {
+async fn reverse_payment(context: &Context, mut event: EventId, mut id: OrderId) -> Result<(), Problem> {
     for _ in 0..=ORIGINS_MAX {
         let is_charged_back = |ledger: &Ledger, it: &Order| !ledger.test_chargebacks(it).is_empty();
         if read_order(context, event, id, is_charged_back).await? == Some(true) {
             reverse_test_chargebacks(context, id).await?;
         }
-        let read = |ledger: &Ledger, it: &Order| {
-            (it.was_paid(), it.exchanged_from(), reversal(ledger, it))
-        };
+        let read = |ledger: &Ledger, it: &Order| (it.was_paid(), it.exchanged_from(), reversal(ledger, it));
         match read_order(context, event, id, read).await? {
             Some((false, ..)) => {
                 return Err(Problem::new(Code::NOT_READY, "it is still being paid"));

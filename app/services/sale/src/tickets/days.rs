@@ -19,11 +19,7 @@ pub struct Schedule<'a> {
 impl<'a> Schedule<'a> {
     /// Builds a schedule from `own`, the days on which the tickets are valid. If `own` is empty, the schedule uses `all`, the days of the
     /// whole event.
-    pub fn new(
-        own: Vec<(Timestamp, Timestamp)>,
-        all: Vec<(Timestamp, Timestamp)>,
-        zone: &'a str,
-    ) -> Self {
+    pub fn new(own: Vec<(Timestamp, Timestamp)>, all: Vec<(Timestamp, Timestamp)>, zone: &'a str) -> Self {
         let is_whole_event = own.is_empty();
         Self {
             days: if is_whole_event { all } else { own },
@@ -39,16 +35,10 @@ impl<'a> Schedule<'a> {
         let has_admission = !sections.iter().all(is_extra);
         let counted = || sections.iter().filter(|it| !has_admission || !is_extra(it));
         let all_have_days = counted().all(|it| details.days_of(*it).next().is_some());
-        let is_own = |day: &&Day| {
-            all_have_days && counted().any(|it| details.days_of(*it).any(|own| own == *day))
-        };
+        let is_own = |day: &&Day| all_have_days && counted().any(|it| details.days_of(*it).any(|own| own == *day));
         let times = |day: &Day| (day.starts_at, day.ends_at);
         let own = details.days.iter().filter(is_own).map(times).collect();
-        Self::new(
-            own,
-            details.days.iter().map(times).collect(),
-            &details.time_zone,
-        )
+        Self::new(own, details.days.iter().map(times).collect(), &details.time_zone)
     }
 
     /// The start and end of each day, sorted.

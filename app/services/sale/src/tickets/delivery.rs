@@ -29,11 +29,7 @@ pub fn delivery_time(record: &EventRecord) -> Option<Timestamp> {
 
 /// The time at which an order's withheld tickets will be delivered; `None` if the buyer already has them. The time is computed from the
 /// event's current date, so it follows every change of that date.
-pub fn delivered_later(
-    context: &Context,
-    order: OrderId,
-    record: &EventRecord,
-) -> Option<Timestamp> {
+pub fn delivered_later(context: &Context, order: OrderId, record: &EventRecord) -> Option<Timestamp> {
     if record.details.has_resale_protection {
         delivery_time(record).filter(|at| context.backend.now() < *at)
     } else {
@@ -42,11 +38,7 @@ pub fn delivered_later(
 }
 
 /// As [`delivered_later`], but only for a delay that a fraud review has decided.
-pub fn delayed_by_review(
-    context: &Context,
-    order: OrderId,
-    record: &EventRecord,
-) -> Option<Timestamp> {
+pub fn delayed_by_review(context: &Context, order: OrderId, record: &EventRecord) -> Option<Timestamp> {
     let review = read_people(&*context.backend, |people, _| people.order_review(order));
     let decided = review?.delivery?;
     let at = delivery_time(record).unwrap_or(decided);

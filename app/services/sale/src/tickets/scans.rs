@@ -59,13 +59,8 @@ pub fn use_of(scans: &[RecordedScan]) -> Option<(&'static str, &RecordedScan)> {
 
 /// Like [`use_of`], returns whether a ticket's holder has entered (`used`) or exited again (`left`), together with the ticket's first scan.
 /// Only scans within `period` count.
-pub fn use_during(
-    scans: &[RecordedScan],
-    period: Option<Period>,
-) -> Option<(&'static str, &RecordedScan)> {
-    let counts = |scan: &&RecordedScan| {
-        !scan.is_undone && scan.movement != Movement::Clash && scan.is_within(period)
-    };
+pub fn use_during(scans: &[RecordedScan], period: Option<Period>) -> Option<(&'static str, &RecordedScan)> {
+    let counts = |scan: &&RecordedScan| !scan.is_undone && scan.movement != Movement::Clash && scan.is_within(period);
     let first = scans.iter().find(counts)?;
     let last = scans.iter().rfind(counts)?;
     let state = match last.movement {
@@ -89,8 +84,6 @@ pub fn change_by(
         (Movement::Entry, true) if has_days => Some(json!([hash, "valid", door(), scan.at_s])),
         (Movement::Entry, true) => Some(json!([hash, "valid"])),
         (Movement::Exit, false) => Some(json!([hash, "left", door(), scan.at_s])),
-        (Movement::Entry, false) | (Movement::Exit, true) => {
-            Some(json!([hash, "used", door(), scan.at_s]))
-        }
+        (Movement::Entry, false) | (Movement::Exit, true) => Some(json!([hash, "used", door(), scan.at_s])),
     }
 }

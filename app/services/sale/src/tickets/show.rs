@@ -64,12 +64,7 @@ pub async fn qr_svg(context: &Context, caller: &Caller, id: &str) -> Result<Stri
         return Err(donation_has_no_code());
     }
     ticket.check_holder()?;
-    check_delivered(
-        context,
-        caller,
-        ticket.order(),
-        &*context.event(ticket.event())?,
-    )?;
+    check_delivered(context, caller, ticket.order(), &*context.event(ticket.event())?)?;
     if ticket.printed {
         let detail = "the box office has printed this ticket, and only the paper admits";
         return Err(Problem::new(Code::TICKET_PRINTED, detail));
@@ -146,20 +141,9 @@ pub async fn find(context: &Context, caller: &Caller, id: &str) -> Result<Visibl
     Ok(VisibleTicket { ticket, view })
 }
 
-async fn view_for(
-    context: &Context,
-    caller: &Caller,
-    found: &FoundTicket,
-) -> Result<TicketView, Problem> {
+async fn view_for(context: &Context, caller: &Caller, found: &FoundTicket) -> Result<TicketView, Problem> {
     if caller.role != Role::Buyer {
-        let is_allowed = may_hand_out(
-            context,
-            caller,
-            Task::Customers,
-            &found.record,
-            found.ticket.order,
-        )
-        .await?;
+        let is_allowed = may_hand_out(context, caller, Task::Customers, &found.record, found.ticket.order).await?;
         return if is_allowed {
             describe(context, found, true).await
         } else if context.rights(caller).may(Task::Tickets, &found.record) {
@@ -173,15 +157,13 @@ async fn view_for(
         let view = with_holder_options(context, found, describe(context, found, false).await?)?;
         let order = found.ticket.order;
         let later = delivered_later(context, order, &found.record);
-        return Ok(
-            match later.filter(|_| view.status != "void" && !view.is_donation()) {
-                None => view,
-                Some(at) => TicketView {
-                    delivered_at: Some(text::time(at)),
-                    ..view.without_code()
-                },
+        return Ok(match later.filter(|_| view.status != "void" && !view.is_donation()) {
+            None => view,
+            Some(at) => TicketView {
+                delivered_at: Some(text::time(at)),
+                ..view.without_code()
             },
-        );
+        });
     }
     if found.bought_by != caller.person {
         return Err(unknown());
@@ -211,10 +193,7 @@ async fn catch_up_with_order(context: &Context, ticket: &Ticket) -> Result<(), P
         order.is_some_and(|order| order.tickets().any(|id| id == ticket.id))
     })?;
     if !has_ticket {
-        context
-            .backend
-            .catch_up(home, context.config.limits.deadline)
-            .await?;
+        context.backend.catch_up(home, context.config.limits.deadline).await?;
     }
     Ok(())
 }
@@ -233,11 +212,7 @@ fn ticket_of_code_id(context: &Context, id: TicketId) -> Result<Option<TicketId>
 
 /// Adds the holder's options to the view of a valid ticket: a pending transfer, a resale listing, and the refunds for a return or
 /// resale.
-fn with_holder_options(
-    context: &Context,
-    found: &FoundTicket,
-    view: TicketView,
-) -> Result<TicketView, Problem> {
+fn with_holder_options(context: &Context, found: &FoundTicket, view: TicketView) -> Result<TicketView, Problem> {
     if view.status != "valid" {
         return Ok(view);
     }
@@ -249,9 +224,7 @@ fn with_holder_options(
     };
     let now = context.backend.now();
     let until = end_of_resale(&found.record.details, now);
-    let terms = context.read(ticket.id.shard(), |ledger, _| {
-        ledger.resale_terms(ticket.id, until)
-    })?;
+    let terms = context.read(ticket.id.shard(), |ledger, _| ledger.resale_terms(ticket.id, until))?;
     let terms = terms.filter(|_| !context.accounts.lacks_provider(found.record.organizer));
     let resale_refund = context.read(ticket.order.home(), |ledger, _| {
         ledger.refund_if_resold(ticket.order, ticket.id, terms?)
@@ -295,12 +268,7 @@ fn with_holder_options(
 
 /// Finds a ticket if the caller may see it. A buyer may see the tickets that they hold. Staff may see the tickets of events for which they
 /// have the permission `task`.
-pub async fn find_visible(
-    context: &Context,
-    caller: &Caller,
-    id: &str,
-    task: Task,
-) -> Result<FoundTicket, Problem> {
+pub async fn find_visible(context: &Context, caller: &Caller, id: &str, task: Task) -> Result<FoundTicket, Problem> {
     let found = find_any(context, text::parse_ticket(id).ok_or_else(unknown)?).await?;
     let is_visible = match caller.role {
         Role::Buyer => found.ticket.buyer == caller.person,
@@ -336,10 +304,7 @@ pub async fn find_any(context: &Context, id: TicketId) -> Result<FoundTicket, Pr
         Some(found) => found,
         // It may have been sold through another node a moment ago.
         None => {
-            context
-                .backend
-                .catch_up(shard, context.config.limits.deadline)
-                .await?;
+            context.backend.catch_up(shard, context.config.limits.deadline).await?;
             read_local()?.ok_or_else(unknown)?
         }
     };
@@ -356,11 +321,7 @@ pub async fn find_any(context: &Context, id: TicketId) -> Result<FoundTicket, Pr
 
 /// Builds the API view of a ticket. The view is for the ticket's holder, or for the organizer's staff if `for_house` is set. If the box
 /// office has printed the ticket, only staff get its code.
-pub async fn describe(
-    context: &Context,
-    found: &FoundTicket,
-    for_house: bool,
-) -> Result<TicketView, Problem> {
+pub async fn describe(context: &Context, found: &FoundTicket, for_house: bool) -> Result<TicketView, Problem> {
     let price = typed_price(context, &found.record, &found.ticket).await?;
     let places = Places::of(context, &found.record)?;
     view(context, &places, found, price, for_house)
@@ -379,21 +340,13 @@ pub struct FoundTicket {
 }
 
 /// Name of the ticket's type.
-pub async fn ticket_type(
-    context: &Context,
-    record: &EventRecord,
-    ticket: &Ticket,
-) -> Result<Option<String>, Problem> {
+pub async fn ticket_type(context: &Context, record: &EventRecord, ticket: &Ticket) -> Result<Option<String>, Problem> {
     let price = typed_price(context, record, ticket).await?;
     Ok(type_name(record, price.map_or(0, |it| it.ticket_type)))
 }
 
 /// The section and the type of a ticket.
-pub async fn ticket_kind(
-    context: &Context,
-    record: &EventRecord,
-    ticket: &Ticket,
-) -> Result<TicketKind, Problem> {
+pub async fn ticket_kind(context: &Context, record: &EventRecord, ticket: &Ticket) -> Result<TicketKind, Problem> {
     let price = typed_price(context, record, ticket).await?;
     Ok(TicketKind {
         section: ticket.section.section,
@@ -402,20 +355,12 @@ pub async fn ticket_kind(
 }
 
 /// Reads a ticket's type and price from the home shard of its order. Returns `None` at once if the event has no ticket types.
-async fn typed_price(
-    context: &Context,
-    record: &EventRecord,
-    ticket: &Ticket,
-) -> Result<Option<SeatPrice>, Problem> {
+async fn typed_price(context: &Context, record: &EventRecord, ticket: &Ticket) -> Result<Option<SeatPrice>, Problem> {
     if record.details.ticket_types.is_empty() {
         return Ok(None);
     }
     let home = ticket.order.home();
-    let read_local = || {
-        context.read(home, |ledger, _| {
-            ledger.order(ticket.order)?.ticket_price(ticket.id)
-        })
-    };
+    let read_local = || context.read(home, |ledger, _| ledger.order(ticket.order)?.ticket_price(ticket.id));
     match read_local()? {
         Some(price) => Ok(Some(price)),
         // This replica has not applied the sale yet.
@@ -428,17 +373,9 @@ async fn typed_price(
 }
 
 /// The label in a ticket's signed token: the seat or standing section, and the ticket type. See [`base::keys::TicketPayload::s`].
-fn ticket_label(
-    places: &Places<'_>,
-    section: SectionNo,
-    seat: Option<SeatNo>,
-    ticket_type: Option<&str>,
-) -> String {
+fn ticket_label(places: &Places<'_>, section: SectionNo, seat: Option<SeatNo>, ticket_type: Option<&str>) -> String {
     let record = places.record();
-    let painted = places
-        .hall()
-        .and(seat)
-        .map(|seat| places.seat(section, seat).label());
+    let painted = places.hall().and(seat).map(|seat| places.seat(section, seat).label());
     let label = painted.or_else(|| seat_id(record, section, seat?));
     let label = label.unwrap_or_else(|| record.section_name(section).to_owned());
     match ticket_type {
@@ -479,11 +416,7 @@ fn view(
     let shown = shown_code_of(context, record, &coded, for_house)?;
     let (code, short_code, secret) = match shown {
         ShownCode::Fixed { code, short } => (code, short, None),
-        ShownCode::Changing {
-            code,
-            short,
-            secret,
-        } => (code, short, Some(secret)),
+        ShownCode::Changing { code, short, secret } => (code, short, Some(secret)),
         ShownCode::Printed => (String::new(), String::new(), None),
     };
     let area = record.details.area_of(ticket.section.section);
@@ -526,19 +459,11 @@ fn view(
         place,
         area: area.map(|area| area.name.clone()),
         kind,
-        days: record
-            .details
-            .days_of(ticket.section.section)
-            .map(day_view)
-            .collect(),
+        days: record.details.days_of(ticket.section.section).map(day_view).collect(),
         ticket_type,
         complimentary: price.is_some_and(|price| is_complimentary(record, price)),
     };
-    Ok(if view.is_donation() {
-        view.without_code()
-    } else {
-        view
-    })
+    Ok(if view.is_donation() { view.without_code() } else { view })
 }
 
 /// The event for which a signed ticket code was issued. `None` for a typed short code, and for an unknown event.
@@ -558,9 +483,7 @@ pub fn event_with_half(context: &Context, half: u64) -> Option<AnyEvent> {
         let archived = catalogue.archive().events_from(first).next().cloned();
         [live.map(AnyEvent::Live), archived.map(AnyEvent::Archived)]
     });
-    next.into_iter()
-        .flatten()
-        .find(|event| event_half(event.id()) == half)
+    next.into_iter().flatten().find(|event| event_half(event.id()) == half)
 }
 
 /// The API's name for a ticket's state (the field `status`).

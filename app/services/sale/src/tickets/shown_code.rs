@@ -76,12 +76,7 @@ pub(crate) fn shown_code_of(
 
 /// Builds the content of a ticket's QR code: a URL that ends in the ticket code, so that any phone's camera can open it. If the event has
 /// no URL, the content is the ticket code alone.
-fn address_of_code(
-    context: &Context,
-    event: EventId,
-    ticket: &CodedTicket,
-    id: TicketId,
-) -> String {
+fn address_of_code(context: &Context, event: EventId, ticket: &CodedTicket, id: TicketId) -> String {
     let (section, seat) = ticket.place;
     let code = context.ticket_keys.code(&CodeFacts {
         ticket: id,

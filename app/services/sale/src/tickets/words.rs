@@ -66,10 +66,7 @@ fn with_days(name: &str, record: &EventRecord, days: &Schedule<'_>, language: La
         .details
         .starts_at
         .map(|at| LocalTime::new(at, &record.details.time_zone));
-    match days
-        .dates(language)
-        .or_else(|| Some(start?.short_with_year(language)))
-    {
+    match days.dates(language).or_else(|| Some(start?.short_with_year(language))) {
         Some(date) => format!("{name}, {date}"),
         None => name.to_owned(),
     }
@@ -98,21 +95,12 @@ impl<'a> Words<'a> {
     /// The event's untranslated name with the dates of the order's tickets, for invoices.
     pub fn original_dated_name(&self) -> String {
         let record = self.places.record();
-        with_days(
-            &record.name,
-            record,
-            &self.schedule(),
-            self.profile.language,
-        )
+        with_days(&record.name, record, &self.schedule(), self.profile.language)
     }
 
     /// The event's name in the holder's language, with the dates of the order's tickets, for the subject of an email.
     pub fn dated_name(&self) -> String {
-        name_with_days(
-            self.places.record(),
-            &self.schedule(),
-            self.profile.language,
-        )
+        name_with_days(self.places.record(), &self.schedule(), self.profile.language)
     }
 
     /// The days on which the order's tickets are valid. Returned tickets are ignored, unless all tickets were returned.
@@ -236,11 +224,7 @@ impl<'a> Words<'a> {
     }
 
     pub fn amount(&self, amount: Money) -> String {
-        price(
-            self.profile.language,
-            amount.0,
-            &currency(self.places.record()),
-        )
+        price(self.profile.language, amount.0, &currency(self.places.record()))
     }
 
     /// The printed price of one ticket.

@@ -26,11 +26,7 @@ pub async fn show(
     let unknown = || Problem::new(Code::VOUCHER_UNKNOWN, "no such code").at("code");
     let code = tries.find(context, &record.plan.rules, &query.code)?;
     let code = code.ok_or_else(unknown)?;
-    let voucher = record
-        .plan
-        .rules
-        .voucher(code.voucher)
-        .ok_or_else(unknown)?;
+    let voucher = record.plan.rules.voucher(code.voucher).ok_or_else(unknown)?;
     if voucher.is_over(context.backend.now()) {
         return Err(Problem::new(Code::VOUCHER_OVER, "the code has ended").at("code"));
     }
@@ -56,11 +52,7 @@ pub async fn show(
 
 /// Names of the areas that this promo code unlocks, and that cannot be bought without a code.
 pub fn unlocked_areas(record: &EventRecord, sections: &[SectionNo]) -> Vec<String> {
-    let hidden = record
-        .details
-        .areas
-        .iter()
-        .filter(|it| it.audience == Audience::Code);
+    let hidden = record.details.areas.iter().filter(|it| it.audience == Audience::Code);
     let named = hidden.filter(|area| area.sections().any(|it| sections.contains(&it)));
     named.map(|area| area.name.clone()).collect()
 }
@@ -85,12 +77,7 @@ pub(crate) fn free_seats(
                 matches!(status, Some(SeatStatus::Blocked | SeatStatus::Available))
                     && !record.details.is_imported_seat((section, **seat))
             };
-            free.extend(
-                kept.seats
-                    .iter()
-                    .filter(is_free)
-                    .map(|seat| (section, *seat)),
-            );
+            free.extend(kept.seats.iter().filter(is_free).map(|seat| (section, *seat)));
         })?;
     }
     Ok(free)

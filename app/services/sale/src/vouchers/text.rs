@@ -74,9 +74,7 @@ fn read(letters: &str) -> Option<u64> {
             'I' | 'L' => '1',
             other => other,
         };
-        let at = LETTERS
-            .iter()
-            .position(|known| char::from(*known) == meant)?;
+        let at = LETTERS.iter().position(|known| char::from(*known) == meant)?;
         Some(at as u64)
     };
     let is_long_enough = letters.chars().count() == LENGTH;

@@ -33,22 +33,13 @@ impl CodeTries {
     ///
     /// # Errors
     /// `VOUCHER_TRIES_MAX` after too many wrong codes.
-    pub fn find(
-        self,
-        context: &SaleContext,
-        rules: &EventRules,
-        typed: &str,
-    ) -> Result<Option<VoucherCode>, Problem> {
+    pub fn find(self, context: &SaleContext, rules: &EventRules, typed: &str) -> Result<Option<VoucherCode>, Problem> {
         self.attempt(context, || find_code(rules, typed))
     }
 
     /// Runs `find`, which looks up a code that a client has entered, under a rate limit against guessing codes. If `find` returns `None`,
     /// the attempt counts as a wrong guess. The limit is the same as for promo codes in [`Self::find`].
-    pub fn attempt<T>(
-        self,
-        context: &SaleContext,
-        find: impl FnOnce() -> Option<T>,
-    ) -> Result<Option<T>, Problem> {
+    pub fn attempt<T>(self, context: &SaleContext, find: impl FnOnce() -> Option<T>) -> Result<Option<T>, Problem> {
         let now_us = context.started.elapsed().as_micros() as u64;
         let rates = &context.rates;
         let by_connection = || match self.connection {

@@ -51,10 +51,7 @@ impl ScanRequest {
         let is_kind = ["entry", "exit", "undo"].contains(&&*self.kind);
         let undoes = self.undoes.as_deref().unwrap_or_default();
         let fields = [
-            (
-                scan_id(&self.scan_id).is_some(),
-                ("scan_id", "a random UUID"),
-            ),
+            (scan_id(&self.scan_id).is_some(), ("scan_id", "a random UUID")),
             (is_kind, ("kind", "entry, exit or undo")),
             (
                 text::parse_time(&self.at).is_some(),
@@ -261,8 +258,7 @@ impl Book {
     fn forget_unlisted(&mut self) {
         let listed: HashSet<&Hash> = self.order.iter().collect();
         let before = self.rows.len();
-        self.rows
-            .retain(|hash, row| !row.is_listed || listed.contains(hash));
+        self.rows.retain(|hash, row| !row.is_listed || listed.contains(hash));
         if self.rows.len() < before {
             // It is never sent, and makes the present cursor an earlier one.
             self.changes.push(Value::Null);
@@ -278,9 +274,7 @@ impl Book {
         self.load_codes(tickets)?;
         self.set_unpaid(tickets);
         for state in tickets["states"].as_array().into_iter().flatten() {
-            let number = state[0]
-                .as_u64()
-                .and_then(|number| usize::try_from(number).ok());
+            let number = state[0].as_u64().and_then(|number| usize::try_from(number).ok());
             let hash = number.and_then(|number| self.order.get(number).copied());
             let hash = hash.ok_or("states: no such row")?;
             self.learn(hash, state.as_array().map_or(&[][..], |state| &state[1..]));
@@ -297,11 +291,7 @@ impl Book {
     /// Adds the unpaid tickets to an answer for phones.
     fn with_unpaid(&self, mut answer: Value) -> Value {
         if !self.unpaid.is_empty() {
-            answer["unpaid"] = self
-                .unpaid
-                .iter()
-                .map(|it| URL_SAFE_NO_PAD.encode(it))
-                .collect();
+            answer["unpaid"] = self.unpaid.iter().map(|it| URL_SAFE_NO_PAD.encode(it)).collect();
         }
         answer
     }
@@ -309,8 +299,7 @@ impl Book {
     /// Applies a change that the cluster reports.
     pub fn apply_change(&mut self, change: &Value) {
         if let (Some(hash), Some(parts)) = (read_hash(&change[0]), change.as_array()) {
-            self.linked
-                .extend(read_hash(&change[4]).map(|link| (link, hash)));
+            self.linked.extend(read_hash(&change[4]).map(|link| (link, hash)));
             self.learn(hash, &parts[1..]);
             self.changes.push(change.clone());
         }
@@ -322,10 +311,7 @@ impl Book {
         let door = self.door(text(1));
         let at_s = state.get(2).and_then(Value::as_u64).unwrap_or(0) as u32;
         // Each day is learned separately. An undone entry without a time is meant for all.
-        let day = self
-            .rules
-            .terms
-            .period_at(Timestamp(u64::from(at_s) * 1_000));
+        let day = self.rules.terms.period_at(Timestamp(u64::from(at_s) * 1_000));
         let day = day.filter(|_| at_s > 0);
         let is_of_day = |scan: &&RecordedScan| scan.is_within(day);
         let row = self.rows.entry(hash).or_default();
@@ -371,11 +357,7 @@ impl Book {
         if row.scans.iter().filter(is_of_day).all(is_undone) {
             row.scans.push(scan(Movement::Entry));
         }
-        let last = row
-            .scans
-            .iter()
-            .filter(is_of_day)
-            .rfind(|scan| !scan.is_undone);
+        let last = row.scans.iter().filter(is_of_day).rfind(|scan| !scan.is_undone);
         let is_new = last.is_some_and(|last| match movement {
             Movement::Exit => last.movement != movement,
             // Somebody who has left came in again. Older news is of an entry before that.
@@ -401,11 +383,7 @@ impl Book {
     /// # Errors
     /// The result for the scanner.
     fn find(&self, code: &str) -> Result<FoundCode, &'static str> {
-        let is_listed = |short: ShortCode| {
-            self.rows
-                .get(&short.hash())
-                .is_some_and(|row| row.is_listed)
-        };
+        let is_listed = |short: ShortCode| self.rows.get(&short.hash()).is_some_and(|row| row.is_listed);
         if let Some((hash, section)) = handle::row_of(code) {
             return Ok(FoundCode {
                 short: None,
@@ -439,15 +417,10 @@ impl Book {
                 digits: ShortCode::parse(code).map(|_| String::new()),
             }),
             Code::Short(_) => {
-                let padded = ShortCode::other_lengths(code)
-                    .into_iter()
-                    .map(|short| (short, None));
+                let padded = ShortCode::other_lengths(code).into_iter().map(|short| (short, None));
                 let longer = typed_with_digits(code).filter(|_| self.code_key.is_some());
-                let mut readings =
-                    padded.chain(longer.map(|(short, digits)| (short, Some(digits))));
-                let (short, digits) = readings
-                    .find(|(short, _)| is_listed(*short))
-                    .ok_or("unknown")?;
+                let mut readings = padded.chain(longer.map(|(short, digits)| (short, Some(digits))));
+                let (short, digits) = readings.find(|(short, _)| is_listed(*short)).ok_or("unknown")?;
                 Ok(FoundCode {
                     short: Some(short),
                     hash: short.hash(),
@@ -460,8 +433,7 @@ impl Book {
 
     /// Whether a code that has to change is an old one.
     fn is_copied(&self, code: &FoundCode, times: [Option<Timestamp>; 2]) -> bool {
-        let (Some(key), Some(short), Some(digits)) = (self.code_key, code.short, &code.digits)
-        else {
+        let (Some(key), Some(short), Some(digits)) = (self.code_key, code.short, &code.digits) else {
             return false;
         };
         let secret = key.secret(short);
@@ -478,9 +450,7 @@ impl Book {
     }
 
     fn area_of(&self, row: &Row) -> Option<&GateArea> {
-        self.rules
-            .terms
-            .area(section_name(&self.event, row.section))
+        self.rules.terms.area(section_name(&self.event, row.section))
     }
 
     /// Decides about a scan and records it. Returns the answer for the phone. `now` is the time by which doors are open or closed;
@@ -500,10 +470,7 @@ impl Book {
         // Without a time, the scan has counted already.
         let is_copied = now.is_some() && self.is_copied(&code, [Some(at), now]);
         let FoundCode {
-            short,
-            hash,
-            section,
-            ..
+            short, hash, section, ..
         } = code;
         let number = self.door(door);
         let doors = &self.doors;
@@ -579,8 +546,7 @@ impl Book {
             section: text(&ticket.section),
             event_section: String::new(),
         };
-        self.searched
-            .insert((door.to_owned(), ticket.code.clone()), details);
+        self.searched.insert((door.to_owned(), ticket.code.clone()), details);
     }
 
     /// A search result with the scans that are known here. `None` if its code is no longer valid.
@@ -589,10 +555,7 @@ impl Book {
         let Some(row) = code.and_then(|code| self.rows.get(&code.hash)) else {
             return Some(ticket);
         };
-        let used = use_during(
-            &row.scans,
-            self.rules.terms.period_for(self.area_of(row), now),
-        );
+        let used = use_during(&row.scans, self.rules.terms.period_for(self.area_of(row), now));
         ticket.first_at = used.map(|(_, first)| text::time(first.at()));
         ticket.first_door = used.map(|(_, first)| self.doors[usize::from(first.door.0)].clone());
         ticket.has_left = used.is_some_and(|(state, _)| state == "left");
@@ -637,10 +600,7 @@ impl Book {
     /// The changes after a cursor; `None` if this relay has not made it.
     pub fn changes(&self, after: &str, now: Timestamp) -> Option<Value> {
         let from: usize = after.strip_prefix("r-")?.parse().ok()?;
-        let changes = self
-            .changes
-            .get(from..)
-            .filter(|_| from >= self.first_cursor)?;
+        let changes = self.changes.get(from..).filter(|_| from >= self.first_cursor)?;
         let doors = self.doors.iter().zip(self.entered());
         let doors = doors.map(|(name, entered)| json!({"name": name, "entered": entered}));
         Some(self.with_unpaid(json!({
@@ -653,17 +613,12 @@ impl Book {
     fn counted_scans(&self) -> impl Iterator<Item = &RecordedScan> {
         let rows = self.rows.values().filter(|row| !row.scans.is_empty());
         let people = rows.filter(|row| !self.area_of(row).is_some_and(is_extra));
-        people
-            .flat_map(|row| &row.scans)
-            .filter(|scan| !scan.is_undone)
+        people.flat_map(|row| &row.scans).filter(|scan| !scan.is_undone)
     }
 
     fn entered(&self) -> Vec<u32> {
         let mut entered = vec![0; self.doors.len()];
-        for scan in self
-            .counted_scans()
-            .filter(|scan| scan.movement != Movement::Exit)
-        {
+        for scan in self.counted_scans().filter(|scan| scan.movement != Movement::Exit) {
             entered[usize::from(scan.door.0)] += 1;
         }
         entered

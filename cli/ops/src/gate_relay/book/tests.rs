@@ -21,11 +21,7 @@ impl Doors {
         });
         let mut book = Book::new(event).expect("an event");
         book.load(&list).expect("a list");
-        Self {
-            book,
-            code,
-            scans: 0,
-        }
+        Self { book, code, scans: 0 }
     }
 
     /// The answer to a scan a minute after the one before.
@@ -46,8 +42,7 @@ impl Doors {
     /// Another door has reported to the cluster.
     fn hear(&mut self, state: &str, at_s: u32) {
         let hash = URL_SAFE_NO_PAD.encode(self.code.hash());
-        self.book
-            .apply_change(&json!([hash, state, "Door 2", at_s]));
+        self.book.apply_change(&json!([hash, state, "Door 2", at_s]));
     }
 }
 
@@ -75,10 +70,7 @@ fn a_search_handle_admits_once_and_only_at_the_door_that_has_searched() {
     let mut doors = Doors::open();
     let event = json!({"event_id": text::id(1), "keys": [], "re_entry": true, "sections": ["A"]});
     doors.book.set_event(event).expect("an event");
-    let code = format!(
-        "found:{}:0:claims:tag",
-        URL_SAFE_NO_PAD.encode(doors.code.hash())
-    );
+    let code = format!("found:{}:0:claims:tag", URL_SAFE_NO_PAD.encode(doors.code.hash()));
     let found = json!({"name": "Ada Quill", "code": code, "has_left": false});
     let found = serde_json::from_value(found).expect("a search result");
     doors.book.remember_search("Door 1", &found);
@@ -93,10 +85,7 @@ fn a_search_handle_admits_once_and_only_at_the_door_that_has_searched() {
     let mut scan = |door| doors.book.scan(door, &request, Some(Timestamp(0)));
     assert_eq!(scan("Door 2")["result"], "unknown");
     let answer = scan("Door 1");
-    assert_eq!(
-        [&answer["result"], &answer["name"]],
-        ["admitted", "Ada Quill"]
-    );
+    assert_eq!([&answer["result"], &answer["name"]], ["admitted", "Ada Quill"]);
     assert_eq!(doors.scan("entry", None), "already_in");
 }
 
@@ -124,11 +113,7 @@ fn a_token_and_the_typed_code_admit_once_and_a_calculated_code_never() {
         "details": URL_SAFE_NO_PAD.encode([0]),
     });
     doors.book.load(&list).expect("a list");
-    assert_eq!(
-        doors.book.changes("r-0", Timestamp(0)),
-        None,
-        "phones load it again"
-    );
+    assert_eq!(doors.book.changes("r-0", Timestamp(0)), None, "phones load it again");
     assert_eq!(doors.scan("entry", None), "unknown");
     let request = ScanRequest {
         scan_id: text::id(99),
@@ -138,10 +123,7 @@ fn a_token_and_the_typed_code_admit_once_and_a_calculated_code_never() {
         offline: false,
         undoes: None,
     };
-    assert_eq!(
-        doors.book.scan("Door 1", &request, None)["result"],
-        "admitted"
-    );
+    assert_eq!(doors.book.scan("Door 1", &request, None)["result"], "admitted");
     doors.code = keyed;
     assert_eq!(doors.scan("entry", None), "already_in");
 }
@@ -193,10 +175,7 @@ fn an_unpaid_ticket_stays_unused_until_its_money_is_back_or_a_steward_admits_it(
     book.set_unpaid(&json!({"unpaid": unpaid}));
     assert_eq!(scan(book, 1, false), "unpaid");
     assert_eq!(book.tickets()["unpaid"], unpaid);
-    assert_eq!(
-        book.changes("r-0", now).expect("its cursor")["unpaid"],
-        unpaid
-    );
+    assert_eq!(book.changes("r-0", now).expect("its cursor")["unpaid"], unpaid);
     assert_eq!(scan(book, 2, true), "admitted");
     assert_eq!(scan(book, 3, false), "already_in");
 
@@ -213,10 +192,7 @@ fn phones_learn_that_somebody_is_inside_whose_exit_was_undone() {
     assert_eq!(doors.scan("entry", None), "admitted");
     assert_eq!(doors.scan("exit", None), "left");
     assert_eq!(doors.scan("undo", Some(2)), "undone");
-    let changes = doors
-        .book
-        .changes("r-0", Timestamp(0))
-        .expect("the first changes");
+    let changes = doors.book.changes("r-0", Timestamp(0)).expect("the first changes");
     let changes = changes["changes"].as_array().expect("a list");
     let states: Vec<&Value> = changes.iter().map(|change| &change[1]).collect();
     assert_eq!(states, ["used", "left", "used"]);
@@ -250,8 +226,7 @@ fn a_pass_admits_once_on_each_day_and_an_extra_is_no_person() {
     let examples = include_str!("../../../../../web/tests/gate/page/door-rules.json");
     let mut event = serde_json::from_str::<Value>(examples).expect("JSON")["festival"].take();
     (event["event_id"], event["keys"]) = (text::id(1).into(), json!([]));
-    let [pass, parking, newer] =
-        [7, 8, 9].map(|it| ShortCode::of(TicketId::new(ShardId(1), it), 0));
+    let [pass, parking, newer] = [7, 8, 9].map(|it| ShortCode::of(TicketId::new(ShardId(1), it), 0));
     let list = json!({
         "hashes": URL_SAFE_NO_PAD.encode(pass.hash()), "details": URL_SAFE_NO_PAD.encode([0]),
         "sections": URL_SAFE_NO_PAD.encode([0, 1]),
@@ -282,10 +257,7 @@ fn a_pass_admits_once_on_each_day_and_an_extra_is_no_person() {
     assert_eq!(scan(&mut book, "Car park", parking, "02T12"), "admitted");
     assert_eq!(scan(&mut book, "Main", newer, "02T12"), NEW_AREA);
     assert_eq!(scan(&mut book, "Main", pass, "03T01"), "already_in");
-    assert_eq!(
-        ["03T01", "03T11"].map(|at| book.people_in(time(at))),
-        [1, 0]
-    );
+    assert_eq!(["03T01", "03T11"].map(|at| book.people_in(time(at))), [1, 0]);
 
     let [saturday, sunday] = ["03T11", "04T11"].map(|at| time(at).0 / 1_000);
     book.apply_change(&json!([hash(pass), "used", "Passes", saturday]));

@@ -2,15 +2,12 @@
 
 use ledger::change::Change;
 use ledger::command::{LegWant, OpenOrder, Want};
-use ledger::events::{
-    Area, AreaKind, Audience, CapacityPool, EventPlan, Layout, NEVER, SectionPlan,
-};
+use ledger::events::{Area, AreaKind, Audience, CapacityPool, EventPlan, Layout, NEVER, SectionPlan};
 use ledger::outcome::LegSeats;
 use ledger::repair::Measure;
 use ledger::scan::{DoorNo, Movement, Period, RecordScans, RecordedScan, Scan, ScanAction, ScanId};
 use ledger::{
-    BuyerId, Command, EventId, Ledger, Money, OrderId, SectionNo, ShardId, Stamp, TicketId,
-    Timestamp, examples,
+    BuyerId, Command, EventId, Ledger, Money, OrderId, SectionNo, ShardId, Stamp, TicketId, Timestamp, examples,
 };
 use server::verification_view::{self, VerificationView};
 
@@ -35,10 +32,7 @@ fn festival() -> EventPlan {
             is_added: true,
             pools: days
                 .iter()
-                .map(|&number| CapacityPool {
-                    number,
-                    capacity: 8,
-                })
+                .map(|&number| CapacityPool { number, capacity: 8 })
                 .collect(),
         })),
         ..examples::section(SHARD, Layout::Standing { capacity: 8 }, Money(1))
@@ -46,10 +40,7 @@ fn festival() -> EventPlan {
     let tickets = [&[0][..], &[0, 1]].map(|days| section(AreaKind::Admission, days));
     examples::event(
         EVENT,
-        tickets
-            .into_iter()
-            .chain([section(AreaKind::Extra, &[])])
-            .collect(),
+        tickets.into_iter().chain([section(AreaKind::Extra, &[])]).collect(),
     )
 }
 
@@ -104,11 +95,7 @@ fn a_day_beyond_its_capacity_is_a_violation_unless_a_correction_has_lowered_it()
     let mut view = verification_view::view(&ledger, 0, &|_| None);
     let mut report = report_on(&view);
     check_limits_and_draws(&[&ledger], &mut report);
-    assert!(
-        report.held(Promise::P1) && !report.is_broken(),
-        "{:?}",
-        report.lines()
-    );
+    assert!(report.held(Promise::P1) && !report.is_broken(), "{:?}", report.lines());
 
     // One pass more fits its own section and the second day.
     view.sections[1].held += 1;
@@ -134,9 +121,7 @@ fn a_day_beyond_its_capacity_is_a_violation_unless_a_correction_has_lowered_it()
     plan.version += 1;
     apply(&mut ledger, &mut checker, &install(&plan));
     let report = report_on(&verification_view::view(&ledger, 0, &|_| None));
-    assert!(
-        matches!(report.verdict(Promise::P1), Verdict::NotJudged(why) if why.starts_with("day 1 "))
-    );
+    assert!(matches!(report.verdict(Promise::P1), Verdict::NotJudged(why) if why.starts_with("day 1 ")));
     assert!(checker.violations.is_empty(), "{:?}", checker.violations);
 
     // The same passes would be too many after the correction.

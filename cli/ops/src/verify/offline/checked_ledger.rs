@@ -35,13 +35,8 @@ impl CheckedLedger {
         match self.ledger.event_parts(event).map(Ledger::from_parts) {
             Some(Ok(slice)) => self.transitions.adopt(&slice),
             Some(Err(error)) => {
-                let found = format!(
-                    "shard {}: a restored event is malformed: {error}",
-                    self.shard
-                );
-                self.transitions
-                    .violations
-                    .insert((Promise::Invariants, found));
+                let found = format!("shard {}: a restored event is malformed: {error}", self.shard);
+                self.transitions.violations.insert((Promise::Invariants, found));
             }
             None => {}
         }
@@ -89,13 +84,10 @@ impl Machine for CheckedLedger {
                 self.transitions.reset_clock(self.ledger.now(), entry.term);
             }
             let changes: Vec<_> = self.ledger.take_changes().collect();
-            self.transitions
-                .check_command(&self.ledger, &command, &changes);
+            self.transitions.check_command(&self.ledger, &command, &changes);
         }
         self.entries += 1;
-        if self
-            .entries
-            .is_multiple_of(INVARIANTS_CHECK_INTERVAL_ENTRIES)
+        if self.entries.is_multiple_of(INVARIANTS_CHECK_INTERVAL_ENTRIES)
             && let Some(found) = self.check_invariants()
         {
             let violations = &mut self.transitions.violations;
@@ -130,13 +122,10 @@ impl Machine for CheckedLedger {
 
     fn restore(&mut self, parts: Vec<Bytes>) -> Result<(), RestoreError> {
         server::snapshot_header::read_header(&parts)?;
-        let ledger =
-            proto::snapshot::restore(self.shard, &parts[1..]).map_err(|(part, reason)| {
-                RestoreError {
-                    part: part + 1,
-                    reason: reason.to_string(),
-                }
-            })?;
+        let ledger = proto::snapshot::restore(self.shard, &parts[1..]).map_err(|(part, reason)| RestoreError {
+            part: part + 1,
+            reason: reason.to_string(),
+        })?;
         self.ledger = with_changes(ledger);
         self.transitions = TransitionChecker::after_snapshot(&self.ledger, self.snapshot_term);
         Ok(())

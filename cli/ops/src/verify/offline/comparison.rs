@@ -12,13 +12,8 @@ use super::stopped_node::{LogExtent, StoppedNode};
 use crate::verify::report::{Promise, VerificationReport};
 
 /// The node whose log of a group would win an election: by last term, then by last index.
-pub(super) fn most_advanced(
-    nodes: &[StoppedNode],
-    group: u32,
-) -> Option<(&StoppedNode, &LogExtent)> {
-    let logs = nodes
-        .iter()
-        .filter_map(|node| Some((node, node.logs.get(&group)?)));
+pub(super) fn most_advanced(nodes: &[StoppedNode], group: u32) -> Option<(&StoppedNode, &LogExtent)> {
+    let logs = nodes.iter().filter_map(|node| Some((node, node.logs.get(&group)?)));
     logs.max_by_key(|(_, log)| log.last)
 }
 
@@ -29,8 +24,7 @@ pub(super) fn are_majority(nodes: &[StoppedNode]) -> bool {
     groups(nodes).into_iter().all(|group| {
         let log = most_advanced(nodes, group).map(|(_, log)| log);
         log.is_some_and(|log| {
-            let is_majority =
-                |voters: &BTreeSet<u64>| 2 * voters.intersection(&given).count() > voters.len();
+            let is_majority = |voters: &BTreeSet<u64>| 2 * voters.intersection(&given).count() > voters.len();
             !log.voters.is_empty() && log.voters.iter().all(is_majority)
         })
     })
@@ -68,8 +62,7 @@ fn check_committed_entries(nodes: &[StoppedNode], group: u32, report: &mut Verif
             log.is_none_or(|(_, log)| log.last.index < index)
         })
         .collect();
-    let is_lost =
-        |voters: &BTreeSet<u64>| 2 * voters.intersection(&lacking).count() >= voters.len();
+    let is_lost = |voters: &BTreeSet<u64>| 2 * voters.intersection(&lacking).count() >= voters.len();
     if newest.voters.iter().any(is_lost) {
         let what = format!(
             "entry {index} of group {group} was committed, as node {witness} shows, and the logs of the nodes {lacking:?} \
@@ -93,9 +86,7 @@ fn check_states_equal(nodes: &[StoppedNode], group: u32, report: &mut Verificati
         let at_the_same = |log: &LogExtent| log.last == newest.last;
         if other.logs.get(&group).is_some_and(at_the_same) && digest(other) != digest(first) {
             let (a, b, index) = (first.node, other.node, newest.last.index);
-            let what = format!(
-                "the states of group {group} on the nodes {a} and {b} differ after entry {index}"
-            );
+            let what = format!("the states of group {group} on the nodes {a} and {b} differ after entry {index}");
             report.add_violation(Promise::P3, what);
         }
     }

@@ -58,9 +58,7 @@ pub(super) fn judge(expiry: &Expiry, own: Timeline<'_>, others: &[Timeline<'_>])
         return Punctuality::Punctual;
     }
     let (mut outage_ms, mut undecided_ms) = (0, 0);
-    let first = own
-        .entries
-        .partition_point(|entry| entry.at <= expiry.deadline);
+    let first = own.entries.partition_point(|entry| entry.at <= expiry.deadline);
     for pair in own.entries[first.saturating_sub(1)..].windows(2) {
         let [before, after] = [pair[0], pair[1]];
         if before.at >= expiry.at {
@@ -98,14 +96,11 @@ pub(super) fn judge(expiry: &Expiry, own: Timeline<'_>, others: &[Timeline<'_>])
 fn active_ms(group: &Timeline<'_>, from: Timestamp, until: Timestamp) -> u64 {
     let term = group.leader.map(|(term, _)| term);
     let entries = group.entries.iter();
-    let within =
-        entries.filter(|entry| Some(entry.term) == term && entry.at > from && entry.at < until);
+    let within = entries.filter(|entry| Some(entry.term) == term && entry.at > from && entry.at < until);
     let mut times = within.map(|entry| entry.at);
     let first = times.next();
     let last = times.next_back();
-    first
-        .zip(last)
-        .map_or(0, |(first, last)| last.since_ms(first))
+    first.zip(last).map_or(0, |(first, last)| last.since_ms(first))
 }
 
 #[cfg(test)]
@@ -159,10 +154,7 @@ mod tests {
         let own = entries([9_900, 550_000], 3);
         assert_eq!(judge_last(&own, &[]), Punctuality::Undecided);
         let busy = entries((0..600_000).step_by(400), 3);
-        let with = |leader| Timeline {
-            entries: &busy,
-            leader,
-        };
+        let with = |leader| Timeline { entries: &busy, leader };
         assert_eq!(judge_last(&own, &[with(LEADER)]), Punctuality::Late);
         let other_leader = with(Some((3, 2)));
         assert_eq!(judge_last(&own, &[other_leader]), Punctuality::Undecided);

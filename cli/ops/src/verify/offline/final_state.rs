@@ -43,19 +43,13 @@ pub(super) fn check(nodes: &[StoppedNode], payments: Option<&[Payment]>) -> Veri
         let catalogue = &system.catalogue;
         catalogue.read(|catalogue, _, _| catalogue.event(event).cloned())
     };
-    let groups = shards.iter().map(|(_, ledger, last)| {
-        Group::from_view(&verification_view::view(ledger, *last, &record))
-    });
+    let groups = shards
+        .iter()
+        .map(|(_, ledger, last)| Group::from_view(&verification_view::view(ledger, *last, &record)));
     let mut sales = Sales::new(groups.collect(), payments.map(<[Payment]>::to_vec));
     check_archive(nodes, system, &mut sales);
     let mut report = sales.check();
-    for promise in [
-        Promise::P5,
-        Promise::P6,
-        Promise::P7,
-        Promise::P11,
-        Promise::Invariants,
-    ] {
+    for promise in [Promise::P5, Promise::P6, Promise::P7, Promise::P11, Promise::Invariants] {
         report.judged(promise);
     }
     let replicas = Replicas {
@@ -123,11 +117,7 @@ fn check_purchase_limits(ledgers: &[&Ledger], report: &mut VerificationReport) {
     // The seats and their limit.
     let mut bought: BTreeMap<(Limited, BuyerId), (u32, u16)> = BTreeMap::new();
     for ledger in ledgers {
-        for order in ledger
-            .orders()
-            .into_iter()
-            .filter(|order| !order.is_by_office())
-        {
+        for order in ledger.orders().into_iter().filter(|order| !order.is_by_office()) {
             if matches!(order.phase(), OrderPhase::Refunding | OrderPhase::Refunded) {
                 continue;
             }
@@ -185,10 +175,7 @@ fn check_ballots(ledgers: &[&Ledger], report: &mut VerificationReport) {
                 match room.lost_draw() {
                     // An order in another shard can stem from the draw that a repair has lost.
                     Some(ledger::queue::LostDraw::Redrawn | ledger::queue::LostDraw::Possible) => {
-                        report.not_judged(
-                            Promise::P7,
-                            format!("{found}, whose first draw may be lost"),
-                        );
+                        report.not_judged(Promise::P7, format!("{found}, whose first draw may be lost"));
                     }
                     _ => report.add_violation(Promise::P7, found),
                 }
@@ -202,10 +189,7 @@ fn check_draw(ledger: &Ledger, event: EventId, report: &mut VerificationReport) 
     let Some(state) = ledger.event(event) else {
         return;
     };
-    let Some((room, rules)) = ledger
-        .waiting_room(event)
-        .zip(state.plan.rules.queue.as_ref())
-    else {
+    let Some((room, rules)) = ledger.waiting_room(event).zip(state.plan.rules.queue.as_ref()) else {
         return;
     };
     let Some(drawn) = room.draw() else { return };
@@ -222,9 +206,7 @@ fn check_draw(ledger: &Ledger, event: EventId, report: &mut VerificationReport) 
     let root = terms.map_or(tree.root(), |terms| roster_root(&tree.root(), &terms));
     let value = &drawn.public_value;
     let (seed, is_published) = match (&rules.draw, room.closed_roster()) {
-        (DrawRules::Secret { secret, .. }, _) => {
-            (secret_seed(secret, &root, drawn.people, value), true)
-        }
+        (DrawRules::Secret { secret, .. }, _) => (secret_seed(secret, &root, drawn.people, value), true),
         (DrawRules::Public { beacon, .. }, Some(closed)) => {
             let is_closed_roster = closed.root == root && closed.people == drawn.people;
             let is_genuine = drawn.people < 2 || beacon.is_valid(closed.round, value);
@@ -260,9 +242,7 @@ mod tests {
 
     fn apply(ledger: &mut Ledger, after_ms: u64, command: Command) {
         let (at, entropy) = (NOW.plus_ms(after_ms), [0; 32]);
-        ledger
-            .apply(Stamp { at, entropy }, &command)
-            .expect("it is accepted");
+        ledger.apply(Stamp { at, entropy }, &command).expect("it is accepted");
     }
 
     /// With a limit of 8 seats.
@@ -281,11 +261,7 @@ mod tests {
         let (mut ledger, version) = (Ledger::new(SHARD), ledger::version::NEWEST);
         apply(&mut ledger, 0, Command::SetVersion { version });
         for event in NIGHTS {
-            apply(
-                &mut ledger,
-                0,
-                Command::InstallEvent(Box::new(night(event))),
-            );
+            apply(&mut ledger, 0, Command::InstallEvent(Box::new(night(event))));
         }
         ledger
     }

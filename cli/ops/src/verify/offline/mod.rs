@@ -53,10 +53,7 @@ pub enum Error {
     #[error(transparent)]
     Read(#[from] ReplayError),
     #[error("group {group}: {source}")]
-    Replay {
-        group: u32,
-        source: OfflineReplicaError,
-    },
+    Replay { group: u32, source: OfflineReplicaError },
 }
 
 /// Verifies the data directories of stopped nodes of one cluster, and compares them with all payments of the
@@ -64,10 +61,7 @@ pub enum Error {
 ///
 /// # Errors
 /// With the directory that could not be read.
-pub async fn verify(
-    dirs: &[PathBuf],
-    payments: Option<&[Payment]>,
-) -> Result<Report, (PathBuf, Box<Error>)> {
+pub async fn verify(dirs: &[PathBuf], payments: Option<&[Payment]>) -> Result<Report, (PathBuf, Box<Error>)> {
     let mut nodes: Vec<StoppedNode> = Vec::new();
     for dir in dirs {
         let node = read(dir, &nodes).await;
@@ -136,9 +130,8 @@ fn check_logs(node: &StoppedNode, verdicts: &mut VerificationReport) -> CheckedN
                 Punctuality::Undecided => undecided += 1,
                 Punctuality::Late => {
                     let order = expiry.order;
-                    let found = format!(
-                        "order {order} expired {late_ms} ms late, although its leader could append entries"
-                    );
+                    let found =
+                        format!("order {order} expired {late_ms} ms late, although its leader could append entries");
                     verdicts.add_violation(Promise::P5, found);
                 }
             }

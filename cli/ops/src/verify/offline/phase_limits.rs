@@ -94,12 +94,7 @@ struct Sold {
 }
 
 /// The valid tickets that phases have sold up to the ceiling of `phase`, listed ones included, are within that ceiling.
-fn check_share(
-    ledgers: &[&Ledger],
-    night: &EventPlan,
-    phase: &EventPlan,
-    report: &mut VerificationReport,
-) {
+fn check_share(ledgers: &[&Ledger], night: &EventPlan, phase: &EventPlan, report: &mut VerificationReport) {
     let percent = ceiling(phase);
     let mut sold: BTreeMap<Capacity, Sold> = BTreeMap::new();
     for ledger in ledgers {

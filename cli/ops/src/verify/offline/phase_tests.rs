@@ -6,8 +6,7 @@ use ledger::events::{EventPlan, Layout, NEVER, Phase, QueueRules, Sale, Tour};
 use ledger::queue::beacon::Beacon;
 use ledger::seats::Resale;
 use ledger::{
-    BuyerId, Command, EventId, Ledger, Money, OrderId, Outcome, SectionNo, ShardId, Stamp,
-    Timestamp, examples, version,
+    BuyerId, Command, EventId, Ledger, Money, OrderId, Outcome, SectionNo, ShardId, Stamp, Timestamp, examples, version,
 };
 
 use super::phase_limits;
@@ -55,10 +54,7 @@ fn presale(version: u16, ceiling_percent: u8) -> Ledger {
     });
     let mut ledger = Ledger::new(SHARD);
     let installs = [night, phase].map(|plan| Command::InstallEvent(Box::new(plan)));
-    for command in [Command::SetVersion { version }]
-        .into_iter()
-        .chain(installs)
-    {
+    for command in [Command::SetVersion { version }].into_iter().chain(installs) {
         apply(&mut ledger, command).expect("it is accepted");
     }
     ledger

@@ -81,12 +81,7 @@ impl StoppedNode {
         Ok(node)
     }
 
-    fn replay<M: Machine>(
-        &mut self,
-        group: u32,
-        machine: M,
-        log: SurvivingGroup,
-    ) -> Result<OfflineReplica<M>, Error> {
+    fn replay<M: Machine>(&mut self, group: u32, machine: M, log: SurvivingGroup) -> Result<OfflineReplica<M>, Error> {
         let failed = |source| Error::Replay { group, source };
         let mut replica = match log.parts {
             Some(parts) => OfflineReplica::from_snapshot_parts(machine, parts, log.snapshot),

@@ -119,9 +119,7 @@ impl TransitionChecker {
         }
         let lost = std::mem::take(&mut self.holds_lost_in_gaps);
         if lost > 0 && self.long_gap.is_some_and(|(_, end)| end > to) {
-            let found = format!(
-                "{lost} holds ended early in a jump of the clock, which was reset by {by_s} s"
-            );
+            let found = format!("{lost} holds ended early in a jump of the clock, which was reset by {by_s} s");
             self.add(Promise::P5, found);
         }
         self.clock_doubt = Some(format!("a clock was {by_s} s ahead until it was reset"));
@@ -152,9 +150,7 @@ impl TransitionChecker {
     fn check_capacities(&mut self, ledger: &Ledger, added: &BTreeMap<SectionKey, i64>) {
         let raised = added.iter().filter(|(_, places)| **places > 0);
         let events: BTreeSet<EventId> = raised.map(|(key, _)| key.event).collect();
-        let plans = events
-            .iter()
-            .filter_map(|it| Some(&ledger.event(*it)?.plan));
+        let plans = events.iter().filter_map(|it| Some(&ledger.event(*it)?.plan));
         for plan in plans.filter(|plan| plan.has_areas()) {
             let mut sums = BTreeMap::new();
             for section in ledger.seats().sections(plan.event) {
@@ -168,9 +164,7 @@ impl TransitionChecker {
                 if new > 0 && taken > limit.capacity {
                     let (name, event) = (limit.name, catalogue::text::id(plan.event.0));
                     let capacity = limit.capacity;
-                    let found = format!(
-                        "{name} of event {event} has sold beyond its capacity of {capacity}"
-                    );
+                    let found = format!("{name} of event {event} has sold beyond its capacity of {capacity}");
                     self.add(Promise::P1, found);
                 }
             }
@@ -213,19 +207,13 @@ impl TransitionChecker {
             Change::OrderClosed { order, .. } => {
                 self.hold_deadlines.remove(&order.order);
                 if self.paid.contains(&order.order) {
-                    self.add(
-                        Promise::P2,
-                        format!("order {} was paid, then closed", order.order),
-                    );
+                    self.add(Promise::P2, format!("order {} was paid, then closed", order.order));
                 }
             }
             Change::OrderCommitted { order } => {
                 let is_first = self.paid.insert(order.order);
                 if !is_first {
-                    self.add(
-                        Promise::P4,
-                        format!("order {} was committed twice", order.order),
-                    );
+                    self.add(Promise::P4, format!("order {} was committed twice", order.order));
                 }
             }
             Change::RefundStarted { order } => {
@@ -235,18 +223,12 @@ impl TransitionChecker {
                 let before = self.admission_cursors.insert(*event, *cursor);
                 if before.is_some_and(|before| before > *cursor) {
                     let event = format!("{:032x}", event.0);
-                    self.add(
-                        Promise::P6,
-                        format!("the admission cursor of event {event} went back"),
-                    );
+                    self.add(Promise::P6, format!("the admission cursor of event {event} went back"));
                 }
             }
             Change::TicketScanned { ticket, scan, .. } if self.move_ticket(*ticket, scan) => {
                 let ticket = catalogue::text::id(ticket.0);
-                self.add(
-                    Promise::P11,
-                    format!("ticket {ticket} came in while it was inside"),
-                );
+                self.add(Promise::P11, format!("ticket {ticket} came in while it was inside"));
             }
             _ => {}
         }
@@ -270,11 +252,7 @@ impl TransitionChecker {
                 "holds ended in a gap of {gap_s} s between two entries: a long outage, or a jump of the clock"
             ));
         }
-        self.expiries.push(Expiry {
-            order,
-            deadline,
-            at,
-        });
+        self.expiries.push(Expiry { order, deadline, at });
     }
 
     /// Checks that all seats had the status `from` (`None`: free) and belonged to the same leg.
@@ -289,10 +267,7 @@ impl TransitionChecker {
             let to = (moved.leg, to);
             let before = self.seats.insert((moved.section, seat), to);
             if before != from.map(|status| (moved.leg, status)) {
-                let found = format!(
-                    "seat {seat:?} of {:?} became {to:?}, was {before:?}",
-                    moved.section
-                );
+                let found = format!("seat {seat:?} of {:?} became {to:?}, was {before:?}", moved.section);
                 self.add(Promise::P1, found);
             }
         }

@@ -59,14 +59,12 @@ impl ReportedDigests {
     /// Groups for which no index was reported by all `nodes` that have a replica.
     pub fn not_compared(&self, nodes: usize) -> Vec<u32> {
         let is_complete = |group: u32, reported: &BTreeMap<usize, String>| {
-            (0..nodes)
-                .all(|node| reported.contains_key(&node) || self.absent.contains(&(group, node)))
+            (0..nodes).all(|node| reported.contains_key(&node) || self.absent.contains(&(group, node)))
         };
-        let open = self.groups.iter().filter(|(group, indexes)| {
-            !indexes
-                .values()
-                .any(|reported| is_complete(**group, reported))
-        });
+        let open = self
+            .groups
+            .iter()
+            .filter(|(group, indexes)| !indexes.values().any(|reported| is_complete(**group, reported)));
         open.map(|(&group, _)| group).collect()
     }
 }
@@ -91,9 +89,7 @@ pub async fn await_agreement(
             break open;
         }
         for group in open {
-            let requests = admins
-                .iter()
-                .map(|admin| fetch::digest(admin.clone(), group));
+            let requests = admins.iter().map(|admin| fetch::digest(admin.clone(), group));
             for (node, digest) in try_join_all(requests).await?.into_iter().enumerate() {
                 match digest {
                     None if roles[node] == Role::Shard => reported.add_absence(node, group),

@@ -35,21 +35,13 @@ impl Sales {
     pub(crate) fn new(groups: Vec<Group>, payments: Option<Vec<Payment>>) -> Self {
         let (mut orders, mut sections) = (BTreeMap::new(), Vec::new());
         for group in groups {
-            orders.extend(
-                group
-                    .orders
-                    .into_iter()
-                    .map(|order| (plain_id(&order.order_id), order)),
-            );
+            orders.extend(group.orders.into_iter().map(|order| (plain_id(&order.order_id), order)));
             sections.extend(group.sections);
         }
         let payments = payments.map(|payments| {
             let mut by_order: BTreeMap<String, Vec<Payment>> = BTreeMap::new();
             for payment in payments {
-                by_order
-                    .entry(plain_id(&payment.order))
-                    .or_default()
-                    .push(payment);
+                by_order.entry(plain_id(&payment.order)).or_default().push(payment);
             }
             by_order
         });
@@ -74,10 +66,7 @@ impl Sales {
         report.events_archived = 1;
         let broken = file.groups.iter().filter_map(|group| group.broken.as_ref());
         for problem in file.problems.iter().chain(broken) {
-            report.add_violation(
-                Promise::Invariants,
-                format!("archived event {event}: {problem}"),
-            );
+            report.add_violation(Promise::Invariants, format!("archived event {event}: {problem}"));
         }
         CheckedEvent {
             event: plain_id(event),

@@ -76,9 +76,7 @@ pub(super) fn check(
         let price = Money::new(told.amount, &told.currency);
         let booked = Money::new(order.amount, &order.currency);
         if !price.equals(booked) {
-            violation(format!(
-                "order {id} costs {price}, and was booked with {booked}"
-            ));
+            violation(format!("order {id} costs {price}, and was booked with {booked}"));
         }
     }
     for (id, order) in &replica.orders {
@@ -100,10 +98,7 @@ pub(super) fn check(
         }
     }
     for (id, payments) in &by_order {
-        let charges = payments
-            .iter()
-            .filter(|payment| payment.is_charge())
-            .count();
+        let charges = payments.iter().filter(|payment| payment.is_charge()).count();
         if charges > 1 {
             violation(format!("order {id} was charged {charges} times"));
         }

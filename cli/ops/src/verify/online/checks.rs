@@ -83,12 +83,9 @@ pub fn check_replicas(replicas: &[Replica], report: &mut VerificationReport) {
                 let what = format!("{node} reports for group {shard}: {violation}");
                 report.add_violation(Promise::Invariants, what);
             }
-            let (other, first) = first_at_index
-                .entry((shard, index))
-                .or_insert((node, group));
+            let (other, first) = first_at_index.entry((shard, index)).or_insert((node, group));
             if *first != group {
-                let what =
-                    format!("group {shard} differs between {other} and {node} at entry {index}");
+                let what = format!("group {shard} differs between {other} and {node} at entry {index}");
                 report.add_violation(Promise::P3, what);
             }
         }
@@ -137,11 +134,7 @@ pub fn check(evidence: &Evidence<'_>, report: &mut VerificationReport) {
 }
 
 /// P1: by the replica, by the clients' records, and by both together.
-fn check_seats_sold_once(
-    orders: &[ClientOrder],
-    replica: &ReplicaIndex<'_>,
-    report: &mut VerificationReport,
-) {
+fn check_seats_sold_once(orders: &[ClientOrder], replica: &ReplicaIndex<'_>, report: &mut VerificationReport) {
     let mut owners: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     let mut sales: BTreeMap<&str, u64> = BTreeMap::new();
     for sale in replica.sales.iter().filter(|sale| sale.is_numbered) {
@@ -179,25 +172,17 @@ fn check_capacities(replica: &Replica, report: &mut VerificationReport) {
     }
     for ((event, limit), taken) in taken {
         let (name, capacity) = (&limit.name, u64::from(limit.capacity));
-        let what = format!(
-            "{name} of event {event} has {taken} places taken, and a capacity of {capacity}"
-        );
+        let what = format!("{name} of event {event} has {taken} places taken, and a capacity of {capacity}");
         match (taken > capacity, limit.may_be_lowered) {
             (false, _) => {}
             (true, false) => report.add_violation(Promise::P1, what),
-            (true, true) => {
-                report.not_judged(Promise::P1, what + ", which a correction may have lowered")
-            }
+            (true, true) => report.not_judged(Promise::P1, what + ", which a correction may have lowered"),
         }
     }
 }
 
 /// P2: a paid order has all of its seats and a ticket for each; any other order has none.
-fn check_orders_complete(
-    orders: &[ClientOrder],
-    replica: &ReplicaIndex<'_>,
-    report: &mut VerificationReport,
-) {
+fn check_orders_complete(orders: &[ClientOrder], replica: &ReplicaIndex<'_>, report: &mut VerificationReport) {
     let mut violation = |what: String| report.add_violation(Promise::P2, what);
     for (id, order) in &replica.orders {
         let (seats, tickets) = (replica.seats_sold(id), order.tickets.len() as u64);
@@ -213,9 +198,7 @@ fn check_orders_complete(
     }
     for order in replica.seats_sold.keys() {
         if !replica.orders.contains_key(order) {
-            violation(format!(
-                "seats are sold to order {order}, which does not exist"
-            ));
+            violation(format!("seats are sold to order {order}, which does not exist"));
         }
     }
     for order in orders {
@@ -234,11 +217,7 @@ fn check_orders_complete(
 }
 
 /// P2: a ticket admits one person, so it belongs to one seat of one order.
-fn check_tickets_unique(
-    orders: &[ClientOrder],
-    replica: &ReplicaIndex<'_>,
-    report: &mut VerificationReport,
-) {
+fn check_tickets_unique(orders: &[ClientOrder], replica: &ReplicaIndex<'_>, report: &mut VerificationReport) {
     let mut owners: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     let mut add = |ticket: &str, order: &str| {
         let owners = owners.entry(plain_id(ticket)).or_default();
@@ -272,11 +251,7 @@ fn check_tickets_unique(
 }
 
 /// P3: every order has the outcome that its client was told.
-fn check_nothing_lost(
-    orders: &[ClientOrder],
-    replica: &ReplicaIndex<'_>,
-    report: &mut VerificationReport,
-) {
+fn check_nothing_lost(orders: &[ClientOrder], replica: &ReplicaIndex<'_>, report: &mut VerificationReport) {
     let mut lost = |what: String| {
         report.lost_acks += 1;
         report.add_violation(Promise::P3, what);
@@ -287,10 +262,7 @@ fn check_nothing_lost(
     }
     for order in orders {
         let id = plain_id(&order.order);
-        let (outcome, is_paid) = (
-            &order.outcome,
-            matches!(order.outcome, OrderOutcome::Paid { .. }),
-        );
+        let (outcome, is_paid) = (&order.outcome, matches!(order.outcome, OrderOutcome::Paid { .. }));
         let Some(found) = replica.orders.get(&id) else {
             // Replicas need not list orders that ended without a sale. The HTTP API must still know them; a
             // caller that has the clients' tokens can check that.
@@ -301,18 +273,14 @@ fn check_nothing_lost(
         };
         if *outcome != OrderOutcome::Unknown && is_paid != found.is_paid() {
             let phase = &found.phase;
-            lost(format!(
-                "order {id} is {phase}, but its client was told {outcome:?}"
-            ));
+            lost(format!("order {id} is {phase}, but its client was told {outcome:?}"));
         }
         if is_paid {
             for (place, paid) in order.places() {
                 let found = sold.get(&(place.as_str(), id.as_str())).copied();
                 let found = found.unwrap_or_default();
                 if found != paid {
-                    lost(format!(
-                        "order {id} paid for {paid} x {place}, and has {found}"
-                    ));
+                    lost(format!("order {id} paid for {paid} x {place}, and has {found}"));
                 }
             }
         }

@@ -39,10 +39,7 @@ mod tests {
     use crate::verify::report::{Promise, Verdict};
 
     /// Reports what each of these readings finds; the last one is repeated.
-    async fn confirm_readings(
-        readings: &[&[&str]],
-        patience: Duration,
-    ) -> (VerificationReport, usize) {
+    async fn confirm_readings(readings: &[&[&str]], patience: Duration) -> (VerificationReport, usize) {
         let mut count = 0;
         let read = async || {
             let found = readings[count.min(readings.len() - 1)];
@@ -62,11 +59,7 @@ mod tests {
     /// order between two steps.
     #[tokio::test]
     async fn orders_between_two_steps_are_no_violation_although_each_reading_finds_some() {
-        let readings: &[&[&str]] = &[
-            &["order 1", "order 2"],
-            &["order 2", "order 3"],
-            &["order 3"],
-        ];
+        let readings: &[&[&str]] = &[&["order 1", "order 2"], &["order 2", "order 3"], &["order 3"]];
         let (report, count) = confirm_readings(readings, Duration::from_secs(60)).await;
         assert_eq!((report.verdict(Promise::P2), count), (Verdict::Held, 3));
     }
@@ -76,10 +69,7 @@ mod tests {
         let readings: &[&[&str]] = &[&["order 1", "order 2"], &["order 2", "order 3"]];
         let (report, count) = confirm_readings(readings, Duration::ZERO).await;
         assert_eq!(report.verdict(Promise::P2), Verdict::Broken);
-        assert_eq!(
-            report.violations(Promise::P2).collect::<Vec<_>>(),
-            ["order 2"]
-        );
+        assert_eq!(report.violations(Promise::P2).collect::<Vec<_>>(), ["order 2"]);
         assert_eq!(count, 2, "one reading is never enough");
     }
 }

@@ -164,17 +164,8 @@ pub async fn archive(admin: impl Into<Endpoint>) -> Result<ArchiveView, Error> {
 }
 
 /// The contents of an archived event; `None` if it has been restored.
-pub async fn archived_file(
-    admin: impl Into<Endpoint>,
-    event: &str,
-) -> Result<Option<ArchivedFileView>, Error> {
-    match json(
-        admin,
-        &format!("/admin/archive/audit?event={event}"),
-        DEADLINE,
-    )
-    .await
-    {
+pub async fn archived_file(admin: impl Into<Endpoint>, event: &str) -> Result<Option<ArchivedFileView>, Error> {
+    match json(admin, &format!("/admin/archive/audit?event={event}"), DEADLINE).await {
         Err(Error::Answer { status: 410, .. }) => Ok(None),
         answer => answer.map(Some),
     }

@@ -88,9 +88,7 @@ impl Order {
             "cancelling",
             "awaitingbuyer",
         ];
-        phases
-            .iter()
-            .any(|phase| self.phase.eq_ignore_ascii_case(phase))
+        phases.iter().any(|phase| self.phase.eq_ignore_ascii_case(phase))
     }
 }
 

@@ -16,13 +16,7 @@ struct Sale {
     payments: Vec<Payment>,
 }
 
-fn client_order(
-    order: &str,
-    numbered: &[&str],
-    standing: u64,
-    amount: u64,
-    outcome: OrderOutcome,
-) -> ClientOrder {
+fn client_order(order: &str, numbered: &[&str], standing: u64, amount: u64, outcome: OrderOutcome) -> ClientOrder {
     let standing = match standing {
         0 => vec![],
         count => vec![("floor".to_owned(), count)],
@@ -178,15 +172,9 @@ fn a_lost_order_a_lost_payment_and_a_paid_cancellation_are_lost_acknowledgements
         change(&mut sale);
         (sale.check().lost_acks, sale.check().held(Promise::P3))
     };
-    assert_eq!(
-        lost(|sale| drop(sale.replica.groups[0].orders.remove(1))),
-        (1, false)
-    );
+    assert_eq!(lost(|sale| drop(sale.replica.groups[0].orders.remove(1))), (1, false));
     // Replicas need not list orders that ended without a sale.
-    assert_eq!(
-        lost(|sale| drop(sale.replica.groups[0].orders.remove(2))),
-        (0, true)
-    );
+    assert_eq!(lost(|sale| drop(sale.replica.groups[0].orders.remove(2))), (0, true));
     assert_eq!(
         lost(|sale| sale.replica.groups[0].orders[0].phase = "closed".into()),
         (1, false)
@@ -352,10 +340,7 @@ fn a_payment_in_progress_is_a_violation_only_after_the_sale() {
             settled,
         };
         check(&evidence, &mut report);
-        (
-            report.held(Promise::P4),
-            report.violations(Promise::P4).len(),
-        )
+        (report.held(Promise::P4), report.violations(Promise::P4).len())
     };
     assert_eq!(verdict(false), (true, 0));
     assert_eq!(verdict(true), (false, 2));
@@ -383,10 +368,7 @@ fn digests_are_compared_only_at_equal_indexes() {
     reported.add(1, [digest(6, "bb")]);
     assert_eq!(reported.not_compared(2), [1]);
     reported.add(0, [digest(6, "bb")]);
-    assert_eq!(
-        (reported.not_compared(2), reported.differences()),
-        (vec![], vec![])
-    );
+    assert_eq!((reported.not_compared(2), reported.differences()), (vec![], vec![]));
     reported.add(1, [digest(5, "ff")]);
     assert_eq!(reported.differences(), [(1, 5)]);
 }

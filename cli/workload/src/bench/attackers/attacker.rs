@@ -80,10 +80,7 @@ impl Attacker {
         let event_id = sale.event.clone();
         // Only the status of the answers is read.
         let join = calls::queue_join()
-            .query(&JoinQuery {
-                event_id,
-                code: None,
-            })
+            .query(&JoinQuery { event_id, code: None })
             .unparsed();
         let status = calls::queue_status().unparsed();
         let as_person = self.person.bearer.clone();
@@ -120,11 +117,7 @@ async fn send_slowly(node: std::net::SocketAddr) {
     );
     loop {
         if let Ok(mut stream) = TcpStream::connect(node).await {
-            for byte in request
-                .as_bytes()
-                .iter()
-                .chain(std::iter::repeat_n(&b' ', 900))
-            {
+            for byte in request.as_bytes().iter().chain(std::iter::repeat_n(&b' ', 900)) {
                 if stream.write_all(&[*byte]).await.is_err() {
                     break;
                 }

@@ -23,9 +23,7 @@ use serde::Serialize;
 
 use self::attacker::Attacker;
 use self::person::Person;
-use super::harness::{
-    CORE_NODES, Error, Grid, Setup, get, people, print, print_line, with_waiting_room,
-};
+use super::harness::{CORE_NODES, Error, Grid, Setup, get, people, print, print_line, with_waiting_room};
 use crate::client::requests::TicketLimits;
 use crate::client::{api_adapter, open_event, requests};
 use crate::local_cluster::RequestLimits;

@@ -43,11 +43,7 @@ impl Person {
             bearer,
             buyer,
             // A tenth of the people share one address.
-            address: address(if number % 10 == 3 {
-                3
-            } else {
-                number as u64 * 997
-            }),
+            address: address(if number % 10 == 3 { 3 } else { number as u64 * 997 }),
             sale,
         }
     }
@@ -96,10 +92,7 @@ impl Person {
 
     async fn join(&mut self) -> Option<String> {
         let event_id = self.sale.event.clone();
-        let join = calls::queue_join().query(&JoinQuery {
-            event_id,
-            code: None,
-        });
+        let join = calls::queue_join().query(&JoinQuery { event_id, code: None });
         let mut solution = String::new();
         while !self.sale.is_over() {
             let headers = format!("{}{}{solution}", self.bearer, self.address);
@@ -117,10 +110,7 @@ impl Person {
     pub(super) async fn status(&mut self, token: &str) -> Option<QueueStatusAnswer> {
         let headers = format!("{}{}", bearer(token), self.address);
         let call = calls::queue_status();
-        let answer = self
-            .buyer
-            .send(&api_adapter::request(&call, &headers))
-            .await;
+        let answer = self.buyer.send(&api_adapter::request(&call, &headers)).await;
         answer.of(&call)
     }
 

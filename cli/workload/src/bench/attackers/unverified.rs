@@ -39,19 +39,16 @@ struct Outcome {
 pub async fn run(addresses: usize, json: bool, dir: &Path) -> Result<(), Error> {
     let mail = Arc::new(MailServer::start().await?);
     let setup = on_sale::shop(Setup::new(dir, CORE_NODES, 8), &mail, None);
-    let measured = setup
-        .limits(RequestLimits::SIGNING_IN)
-        .run(async |cluster| {
-            let mut addresses = addresses;
-            for verify_at_turn in [true, false] {
-                let (nodes, mail) = (cluster.http_addresses(), mail.clone());
-                let outcome =
-                    on_one_thread(move || sell(nodes, mail, addresses, verify_at_turn)).await?;
-                print(json, &outcome);
-                addresses = outcome.mailboxes;
-            }
-            Ok(())
-        });
+    let measured = setup.limits(RequestLimits::SIGNING_IN).run(async |cluster| {
+        let mut addresses = addresses;
+        for verify_at_turn in [true, false] {
+            let (nodes, mail) = (cluster.http_addresses(), mail.clone());
+            let outcome = on_one_thread(move || sell(nodes, mail, addresses, verify_at_turn)).await?;
+            print(json, &outcome);
+            addresses = outcome.mailboxes;
+        }
+        Ok(())
+    });
     measured.await
 }
 
@@ -74,8 +71,7 @@ async fn sell(
             return Ok(false);
         }
         let bought = person.buy_up_to(4).await.unwrap_or(0);
-        sale.bought_by_attackers
-            .fetch_add(bought.into(), Ordering::Relaxed);
+        sale.bought_by_attackers.fetch_add(bought.into(), Ordering::Relaxed);
         Ok::<_, Error>(true)
     };
     let sold_out = async {
@@ -88,21 +84,14 @@ async fn sell(
     Ok(Outcome {
         verify_at_turn,
         addresses,
-        mailboxes: played
-            .into_iter()
-            .filter(|has_mailbox| *has_mailbox)
-            .count(),
+        mailboxes: played.into_iter().filter(|has_mailbox| *has_mailbox).count(),
         seats_of_bots: sale.bought_by_attackers.load(Ordering::Relaxed),
         seats_of_honest_people: sale.bought.load(Ordering::Relaxed),
     })
 }
 
 /// Joins with an unverified address, and signs in with it when its turn is near. Returns false if the sale ends before.
-async fn sign_in_near_turn(
-    bot: &mut Person,
-    number: usize,
-    mail: &MailServer,
-) -> Result<bool, Error> {
+async fn sign_in_near_turn(bot: &mut Person, number: usize, mail: &MailServer) -> Result<bool, Error> {
     let email = format!("bot-{number}@example.org");
     let join = calls::queue_join_unverified(&UnverifiedJoin {
         event_id: bot.sale.event.clone(),
@@ -113,10 +102,7 @@ async fn sign_in_near_turn(
     while !bot.sale.is_over() {
         let status = bot.status(&token).await;
         let status = status.filter(|status| status.state() == QueueState::Waiting);
-        if status
-            .and_then(|it| it.people_ahead)
-            .is_some_and(|ahead| ahead < NEAR)
-        {
+        if status.and_then(|it| it.people_ahead).is_some_and(|ahead| ahead < NEAR) {
             let code = mail.next_code(&email);
             let request = calls::code_request(&CodeRequest {
                 email,
@@ -125,9 +111,7 @@ async fn sign_in_near_turn(
                 early: false,
             });
             let start = calls::session_start(&SignInRequest {
-                sign_in_id: ask(&mut bot.buyer, &request, "a request for a code")
-                    .await?
-                    .sign_in_id,
+                sign_in_id: ask(&mut bot.buyer, &request, "a request for a code").await?.sign_in_id,
                 code: code.await?,
                 role: None,
             });

@@ -104,9 +104,7 @@ async fn offer(people: &mut [Holder], offers: &mut usize) -> Result<Infallible, 
 impl Holder {
     async fn resell(&mut self, count: u8) -> Result<(), Error> {
         let resale = calls::ticket_resale_create(&ResaleRequest {
-            ticket_ids: self
-                .tickets
-                .split_off(self.tickets.len() - usize::from(count)),
+            ticket_ids: self.tickets.split_off(self.tickets.len() - usize::from(count)),
             refund: ExpectedPrice {
                 amount: u64::from(count) * PRICE,
                 currency: None,

@@ -119,8 +119,7 @@ async fn measure(nodes: &[SocketAddr], options: Options) -> Result<Measured, Err
                         let (event, organizer) = (&sale.event.id, &sale.event.organizer_header);
                         let mut watchers = Watchers::start(nodes, WATCHERS, event, organizer);
                         let round = sale.round().await?;
-                        figures_ms_max =
-                            figures_ms_max.max(watchers.finish()?.map(|ages| ages.most));
+                        figures_ms_max = figures_ms_max.max(watchers.finish()?.map(|ages| ages.most));
                         round
                     }
                     (1, _, Some(office), _) => beside(sale.round(), office.search()).await?,
@@ -131,9 +130,7 @@ async fn measure(nodes: &[SocketAddr], options: Options) -> Result<Measured, Err
             pairs.push(pair);
         }
     }
-    let ratio = |of: fn(&Round) -> f64| {
-        Ratio::of(pairs.iter().map(|[without, with]| of(with) / of(without)))
-    };
+    let ratio = |of: fn(&Round) -> f64| Ratio::of(pairs.iter().map(|[without, with]| of(with) / of(without)));
     Ok(Measured {
         purchases_per_s: Ratio::of(pairs.iter().map(|[without, _]| without.per_s)).median,
         purchases: ratio(|round| round.per_s),
@@ -171,10 +168,7 @@ impl fmt::Display for Measured {
             write!(f, "\n{name:<16} x {median:.3} ({low:.3} to {high:.3})")?;
         }
         if let Some(age) = self.figures_ms_max {
-            write!(
-                f,
-                "\nthe figures of the live pages were at most {age} ms old"
-            )?;
+            write!(f, "\nthe figures of the live pages were at most {age} ms old")?;
         }
         if let Some(it) = &self.search {
             write!(

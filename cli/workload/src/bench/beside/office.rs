@@ -25,9 +25,8 @@ const CLERKS: usize = 96;
 const PAUSE: Duration = Duration::from_millis(500);
 /// A name has two of them, and a first name two more. One person in 16 has a name that begins with the first.
 const SYLLABLES: [&str; 32] = [
-    "mei", "ol", "sen", "ke", "an", "berg", "lin", "da", "to", "ve", "ri", "mar", "ko", "pe",
-    "ter", "su", "na", "hal", "den", "jo", "el", "wi", "bo", "ra", "gu", "fa", "ni", "ul", "za",
-    "cho", "is", "lu",
+    "mei", "ol", "sen", "ke", "an", "berg", "lin", "da", "to", "ve", "ri", "mar", "ko", "pe", "ter", "su", "na", "hal",
+    "den", "jo", "el", "wi", "bo", "ra", "gu", "fa", "ni", "ul", "za", "cho", "is", "lu",
 ];
 /// Search texts, as a clerk types them.
 const QUERIES: [&str; 6] = ["mei", "meik", "meike", "meike+ol", "ols", "olsen"];
@@ -67,8 +66,7 @@ impl Office {
             let (next, end) = (&Cell::new(first), orders.min(first + ORDERS_PER_EVENT));
             let clerk = async |number: usize| {
                 let node = nodes[number % nodes.len()];
-                let mut clerk =
-                    Buyer::new(node, event.organizer_header.clone(), &event.id).repeating();
+                let mut clerk = Buyer::new(node, event.organizer_header.clone(), &event.id).repeating();
                 while next.get() < end {
                     sell(&mut clerk, next.replace(next.get() + 1)).await?;
                 }
@@ -140,11 +138,7 @@ impl Office {
 /// One seat for cash, to a person with a name and an address.
 async fn sell(clerk: &mut Buyer, number: usize) -> Result<(), Error> {
     let mut random = Rng::from_seed(number as u64);
-    let mut name = || {
-        [0; 2]
-            .map(|_| SYLLABLES[random.index(SYLLABLES.len())])
-            .concat()
-    };
+    let mut name = || [0; 2].map(|_| SYLLABLES[random.index(SYLLABLES.len())]).concat();
     let (first, last) = (name(), name());
     let reserve = calls::office_reserve(&OfficeRequest {
         event_id: clerk.event.clone(),

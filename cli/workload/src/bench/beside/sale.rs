@@ -86,10 +86,7 @@ impl Sale {
 }
 
 /// Reserves the best seats and pays. Returns how many milliseconds each took, and the tickets.
-pub(super) async fn purchase(
-    buyer: &mut Buyer,
-    seats: u8,
-) -> Result<([f64; 2], Vec<String>), Error> {
+pub(super) async fn purchase(buyer: &mut Buyer, seats: u8) -> Result<([f64; 2], Vec<String>), Error> {
     let start = Instant::now();
     let reserved = expect("a reservation", 201, buyer.reserve_best(seats).await)?;
     let reserving = start.elapsed();

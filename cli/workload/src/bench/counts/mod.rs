@@ -99,11 +99,7 @@ async fn count_requests(cluster: &Cluster, dir: &Path) -> Result<[Counts; 3], Er
     Ok([join, poll, count(&mut node, PEOPLE, sale.reserve()).await?])
 }
 
-async fn count_pages(
-    cluster: &Cluster,
-    mail: &MailServer,
-    dir: &Path,
-) -> Result<[Counts; 2], Error> {
+async fn count_pages(cluster: &Cluster, mail: &MailServer, dir: &Path) -> Result<[Counts; 2], Error> {
     let sale = Sale::create(cluster, mail, Terms::of_sample(Example::Stadium, false)).await?;
     let mut sample = Sample::new(&sale, VISITORS, 1);
     let (arrival, purchase) = (Step::arrival(false), Step::PURCHASE);

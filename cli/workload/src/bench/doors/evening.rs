@@ -74,16 +74,10 @@ pub struct Evening<'a> {
 
 impl<'a> Evening<'a> {
     /// Sets up a phone at each door.
-    pub async fn open(
-        client: &'a ClusterClient,
-        options: &Options,
-        sold: &'a Sold,
-    ) -> Result<Self, Error> {
+    pub async fn open(client: &'a ClusterClient, options: &Options, sold: &'a Sold) -> Result<Self, Error> {
         let mut phones = Vec::new();
         for door in 0..usize::from(options.doors) {
-            let setup = SetupRequest {
-                door: door_name(door),
-            };
+            let setup = SetupRequest { door: door_name(door) };
             let setup = calls::gate_setup_create(&sold.event, &setup);
             let setup = send(client, door, &setup, &sold.organizer).await?;
             let pair = calls::gate_device_create(&DeviceRequest {
@@ -151,8 +145,7 @@ impl<'a> Evening<'a> {
             }
             if step == OFFLINE_S.end {
                 let returned = Instant::now();
-                try_join_all((0..self.doors()).map(|door| self.deliver(door, &unsent[door])))
-                    .await?;
+                try_join_all((0..self.doors()).map(|door| self.deliver(door, &unsent[door]))).await?;
                 reported = self.reported().await?;
                 reported_after_ms = millis(returned.elapsed());
             }
@@ -239,20 +232,13 @@ impl<'a> Evening<'a> {
 
     async fn deliver(&self, door: usize, visits: &[&Visit]) -> Result<(), Error> {
         for batch in visits.chunks(BATCH) {
-            let scans = batch
-                .iter()
-                .map(|visit| entry(self.request(visit, true)))
-                .collect();
+            let scans = batch.iter().map(|visit| entry(self.request(visit, true))).collect();
             self.send_scans(door, scans).await?;
         }
         Ok(())
     }
 
-    async fn send_scans(
-        &self,
-        door: usize,
-        scans: Vec<gate::ScanRequest>,
-    ) -> Result<ScansAnswer, Error> {
+    async fn send_scans(&self, door: usize, scans: Vec<gate::ScanRequest>) -> Result<ScansAnswer, Error> {
         let call = calls::gate_scans(&ScansRequest {
             event_id: None,
             door: None,
@@ -265,11 +251,7 @@ impl<'a> Evening<'a> {
     async fn reported(&self) -> Result<usize, Error> {
         let call = calls::attendance(&self.sold.event);
         let attendance = send(self.client, 0, &call, &self.sold.organizer).await?;
-        Ok(attendance
-            .doors
-            .iter()
-            .map(|door| door.clashes as usize)
-            .sum())
+        Ok(attendance.doors.iter().map(|door| door.clashes as usize).sum())
     }
 }
 

@@ -137,13 +137,7 @@ fn is_admitted(answer: &Value) -> bool {
 
 impl Outcome {
     /// `inside`: the kind of door at which the ticket was used before. Returns it if another person is admitted now.
-    fn count(
-        &mut self,
-        visit: &Visit,
-        is_admitted: bool,
-        inside: &mut Option<Link>,
-        door: Link,
-    ) -> Option<Link> {
+    fn count(&mut self, visit: &Visit, is_admitted: bool, inside: &mut Option<Link>, door: Link) -> Option<Link> {
         self.came += 1;
         if is_admitted {
             self.admitted += 1;
@@ -192,10 +186,7 @@ impl fmt::Display for Measured {
             write!(
                 f,
                 "\nbeside a sale: {:.0} purchases/s with scans and {:.0} without; {:.0} scans/s with the sale and {:.0} without",
-                it.purchases_per_s_with_scans,
-                it.purchases_per_s,
-                it.scans_per_s_with_sale,
-                it.scans_per_s
+                it.purchases_per_s_with_scans, it.purchases_per_s, it.scans_per_s_with_sale, it.scans_per_s
             )?;
         }
         Ok(())

@@ -28,23 +28,12 @@ pub struct Sold {
     pub codes: Vec<String>,
 }
 
-pub async fn send<T, Q>(
-    client: &ClusterClient,
-    node: usize,
-    call: &Call<T, Q>,
-    headers: &str,
-) -> Result<T, Error> {
+pub async fn send<T, Q>(client: &ClusterClient, node: usize, call: &Call<T, Q>, headers: &str) -> Result<T, Error> {
     let answer = ask_cluster(client, node, call, headers, TIMEOUTS).await?;
-    answer
-        .of(call)
-        .ok_or_else(|| Error::refused(call.target(), &answer))
+    answer.of(call).ok_or_else(|| Error::refused(call.target(), &answer))
 }
 
-pub async fn sell(
-    addresses: &[SocketAddr],
-    client: &ClusterClient,
-    people: usize,
-) -> Result<Sold, Error> {
+pub async fn sell(addresses: &[SocketAddr], client: &ClusterClient, people: usize) -> Result<Sold, Error> {
     let capacity = u32::try_from(people).unwrap_or(u32::MAX);
     let sections = vec![requests::standing_section("Hall".to_owned(), capacity, 0)];
     let most = SEATS_PER_ORDER as u16;
@@ -74,12 +63,7 @@ pub async fn sell(
     })
 }
 
-async fn buy(
-    client: &ClusterClient,
-    event: &str,
-    number: usize,
-    count: usize,
-) -> Result<Vec<String>, Error> {
+async fn buy(client: &ClusterClient, event: &str, number: usize, count: usize) -> Result<Vec<String>, Error> {
     let token = open_event::token(client, &format!("guest-{number}"), "buyer").await?;
     let headers = bearer(&token);
     let reserve = calls::reserve(&requests::best_seats(event, count as u8));

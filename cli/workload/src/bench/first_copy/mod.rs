@@ -60,11 +60,7 @@ impl fmt::Display for Measured {
         write!(
             f,
             "{} orders in {:.1} s; exporter: at most {} MiB; node: {} MiB before, at most {} MiB",
-            self.orders,
-            self.seconds,
-            self.exporter_peak_mib,
-            self.node_before_mib,
-            self.node_peak_mib
+            self.orders, self.seconds, self.exporter_peak_mib, self.node_before_mib, self.node_peak_mib
         )
     }
 }
@@ -135,9 +131,7 @@ async fn measure(cluster: &Cluster, options: &Options) -> Result<Measured, Error
     let mut command = Command::new(std::env::current_exe()?);
     command.args(["export", "postgres", "--once", "--schema", &options.schema]);
     command.args(["--admin", &node.admin.to_string()]);
-    command
-        .env("USHER_POSTGRES_URL", &options.url)
-        .stdin(Stdio::null());
+    command.env("USHER_POSTGRES_URL", &options.url).stdin(Stdio::null());
     let mut exporter = command.spawn()?;
     let (mut exporter_peak_mib, mut node_peak_mib) = (0, node_before_mib);
     let status = loop {

@@ -21,9 +21,7 @@ pub(super) fn add(state: &mut ClusterState, count: u32) -> Result<(), String> {
     for (shard, ledger) in state.replicas.ledgers.iter() {
         ledger.read(|ledger, _, _| {
             let events: Vec<EventId> = ledger.seats().event_ids();
-            let own = events
-                .into_iter()
-                .flat_map(|it| ledger.seats().sections(it));
+            let own = events.into_iter().flat_map(|it| ledger.seats().sections(it));
             sections.extend(own.map(|section| (shard, section.key())));
         });
     }
@@ -37,13 +35,7 @@ pub(super) fn add(state: &mut ClusterState, count: u32) -> Result<(), String> {
     Ok(())
 }
 
-fn buy(
-    state: &mut ClusterState,
-    shard: ShardId,
-    key: SectionKey,
-    first: u16,
-    number: u32,
-) -> Result<(), String> {
+fn buy(state: &mut ClusterState, shard: ShardId, key: SectionKey, first: u16, number: u32) -> Result<(), String> {
     let order = paid_orders::id(shard, u128::from(number) + 1);
     apply(state, shard, &paid_orders::open(order, key, first))?;
     apply(state, shard, &paid_orders::start_payment(order))?;
@@ -68,11 +60,7 @@ fn apply(state: &mut ClusterState, shard: ShardId, command: &Command) -> Result<
         draw: [0; 32],
     };
     let index = last.index + 1;
-    let entry = LogEntry::with_command(
-        LogPosition { index, ..last },
-        stamp,
-        proto::encode_command(command),
-    );
+    let entry = LogEntry::with_command(LogPosition { index, ..last }, stamp, proto::encode_command(command));
     let applied = state.apply(shard.0.into(), &entry);
     applied.map_err(|error| error.to_string())
 }

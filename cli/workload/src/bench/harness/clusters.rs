@@ -63,18 +63,12 @@ impl Setup {
     }
 
     pub fn roles(mut self, shard_nodes: u64, fronts: u64) -> Self {
-        self.roles = Roles {
-            shard_nodes,
-            fronts,
-        };
+        self.roles = Roles { shard_nodes, fronts };
         self
     }
 
     /// Starts the cluster, measures, and stops the cluster, also after an error.
-    pub async fn run<T>(
-        self,
-        measure: impl AsyncFnOnce(&mut Cluster) -> Result<T, Error>,
-    ) -> Result<T, Error> {
+    pub async fn run<T>(self, measure: impl AsyncFnOnce(&mut Cluster) -> Result<T, Error>) -> Result<T, Error> {
         let mut cluster = self.start().await?;
         let measured = measure(&mut cluster).await;
         cluster.stop().await;

@@ -89,10 +89,7 @@ impl CpuUsage {
 }
 
 fn malformed(file: &str) -> io::Error {
-    io::Error::new(
-        io::ErrorKind::InvalidData,
-        format!("{file} has an unknown format"),
-    )
+    io::Error::new(io::ErrorKind::InvalidData, format!("{file} has an unknown format"))
 }
 
 /// The sum of user, nice, system, irq, softirq and steal in the first line of `/proc/stat`.
@@ -114,12 +111,7 @@ fn busy_ticks(stat: &str) -> Option<u64> {
 fn ticks(stat: &str) -> Option<[u64; 4]> {
     // The process name in parentheses may contain parentheses and spaces.
     let (_, rest) = stat.rsplit_once(") ")?;
-    let fields: Vec<u64> = rest
-        .split(' ')
-        .skip(11)
-        .take(4)
-        .flat_map(str::parse)
-        .collect();
+    let fields: Vec<u64> = rest.split(' ').skip(11).take(4).flat_map(str::parse).collect();
     fields.try_into().ok()
 }
 
@@ -138,11 +130,7 @@ fn with_children(pid: u32) -> io::Result<f64> {
     let own_and_exited: u64 = read_ticks(pid)?.iter().sum();
     let mut seconds = own_and_exited as f64 / TICKS_PER_SECOND;
     let children = fs::read_to_string(format!("/proc/{pid}/task/{pid}/children"));
-    for child in children
-        .unwrap_or_default()
-        .split_whitespace()
-        .flat_map(str::parse)
-    {
+    for child in children.unwrap_or_default().split_whitespace().flat_map(str::parse) {
         // A child may exit between the two reads. The next reading counts its time as that of its parent.
         seconds += with_children(child).unwrap_or_default();
     }

@@ -8,11 +8,7 @@ use ops::draw::DrawFile;
 use super::{Error, send};
 
 /// Repeats the draw from its published file, which must list this number of people.
-pub async fn verify_file(
-    connection: &mut Connection,
-    event: &str,
-    people: u64,
-) -> Result<DrawFile, Error> {
+pub async fn verify_file(connection: &mut Connection, event: &str, people: u64) -> Result<DrawFile, Error> {
     let file = send(connection, &calls::queue_draw(event), "", "the draw's file").await?;
     let file = DrawFile::verify(&*file)?;
     match file.draw.people {

@@ -28,10 +28,7 @@ pub enum Error {
     #[error("cannot read the resource usage of processes: {0}")]
     Usage(io::Error),
     #[error("{what}: {source}")]
-    Call {
-        what: String,
-        source: http_client::Error,
-    },
+    Call { what: String, source: http_client::Error },
     /// An answer that a correct server does not give here.
     #[error("{what} was answered {status}: {body}")]
     Unexpected {

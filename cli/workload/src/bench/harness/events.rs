@@ -44,9 +44,7 @@ impl Grid {
     }
 
     pub fn sections(self, count: u32) -> Vec<SectionRequest> {
-        (0..count)
-            .map(|number| self.section(format!("S{number}")))
-            .collect()
+        (0..count).map(|number| self.section(format!("S{number}"))).collect()
     }
 
     /// Seats are counted from 0, row by row.
@@ -62,11 +60,7 @@ impl Grid {
 }
 
 /// Gives an event a waiting room that opens after `lobby`.
-pub fn with_waiting_room(
-    event: CreateRequest,
-    lobby: Duration,
-    admit_per_minute: u32,
-) -> CreateRequest {
+pub fn with_waiting_room(event: CreateRequest, lobby: Duration, admit_per_minute: u32) -> CreateRequest {
     let lobby_ms = i64::try_from(lobby.as_millis()).unwrap_or(i64::MAX);
     CreateRequest {
         opens_at: rfc3339(now_ms().saturating_add(lobby_ms)),
@@ -88,10 +82,7 @@ pub fn section_map(event: &str, section: &str) -> String {
 pub async fn await_open(nodes: &[SocketAddr], event: &str) -> Result<(), Error> {
     let call = calls::event_show(event);
     for &node in nodes {
-        let (mut connection, wait) = (
-            Connection::new(node),
-            Wait::new(OPENING_TIMEOUT, OPENING_PAUSE),
-        );
+        let (mut connection, wait) = (Connection::new(node), Wait::new(OPENING_TIMEOUT, OPENING_PAUSE));
         loop {
             let reply = get(&mut connection, call.target()).await?;
             let event = api_adapter::answer(&call, reply.status, reply.body);

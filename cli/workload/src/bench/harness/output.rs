@@ -36,10 +36,7 @@ pub fn table<T>(rows: impl IntoIterator<Item = T>, cells: fn(T) -> Vec<Cell>) ->
     let columns = rows.first()?;
     let head = line(columns.iter().map(|(heading, _)| *heading));
     let mut lines = vec![head, "|--:".repeat(columns.len()) + "|"];
-    lines.extend(
-        rows.iter()
-            .map(|row| line(row.iter().map(|(_, text)| text.as_str()))),
-    );
+    lines.extend(rows.iter().map(|row| line(row.iter().map(|(_, text)| text.as_str()))));
     Some(lines.join("\n"))
 }
 

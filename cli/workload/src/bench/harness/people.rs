@@ -22,17 +22,11 @@ const MAIL_TIMEOUT: Duration = Duration::from_secs(30);
 const MAIL_PAUSE: Duration = Duration::from_millis(5);
 
 /// New buyers with development tokens, whose subjects begin with `prefix`.
-pub async fn with_tokens(
-    nodes: &[SocketAddr],
-    prefix: &str,
-    count: usize,
-) -> Result<Vec<String>, Error> {
+pub async fn with_tokens(nodes: &[SocketAddr], prefix: &str, count: usize) -> Result<Vec<String>, Error> {
     let (client, run) = (ClusterClient::new(nodes, TOKEN_REQUESTS), random_hex(4));
     let buyer = async |number: usize| {
         let subject = format!("{prefix}{run}-{number}");
-        Ok(bearer(
-            &open_event::token(&client, &subject, "buyer").await?,
-        ))
+        Ok(bearer(&open_event::token(&client, &subject, "buyer").await?))
     };
     let buyers = stream::iter(0..count).map(buyer);
     buyers.buffered(TOKEN_REQUESTS).try_collect().await
@@ -56,10 +50,7 @@ pub async fn with_addresses(nodes: &[SocketAddr], emails: &[String]) -> Result<V
 }
 
 /// Requests a code for each email address, and starts a session with it. All codes must fit into the mailbox.
-pub async fn sign_in(
-    connections: &mut [Connection],
-    emails: &[String],
-) -> Result<Vec<String>, Error> {
+pub async fn sign_in(connections: &mut [Connection], emails: &[String]) -> Result<Vec<String>, Error> {
     let sign_ins = in_parts(connections, emails, async |connection, email| {
         let request = calls::code_request(&CodeRequest {
             early: false,

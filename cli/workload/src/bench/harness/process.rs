@@ -72,9 +72,6 @@ mod tests {
     fn this_process_has_memory_threads_and_files() {
         let process = Process::of(std::process::id()).expect("Linux");
         assert!(process.rss_bytes > 1 << 20 && process.threads > 0 && process.files > 2);
-        assert_eq!(
-            field("VmRSS:\t  120 kB\nThreads:\t3\n", "Threads:"),
-            Some(3)
-        );
+        assert_eq!(field("VmRSS:\t  120 kB\nThreads:\t3\n", "Threads:"), Some(3));
     }
 }

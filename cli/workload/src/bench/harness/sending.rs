@@ -26,12 +26,7 @@ pub async fn send_raw<T>(
 }
 
 /// Sends a call until it is answered with anything but 503.
-pub async fn send<T, Q>(
-    connection: &mut Connection,
-    call: &Call<T, Q>,
-    headers: &str,
-    what: &str,
-) -> Result<T, Error> {
+pub async fn send<T, Q>(connection: &mut Connection, call: &Call<T, Q>, headers: &str, what: &str) -> Result<T, Error> {
     let request = api_adapter::request(call, headers);
     let read = |reply: &Reply<'_>| api_adapter::answer(call, reply.status, reply.body).ok();
     send_raw(Repeat::Unavailable, connection, &request, what, read).await
@@ -59,8 +54,7 @@ pub async fn ask_cluster<T, Q>(
 ) -> Result<Answer, Error> {
     let request = api_adapter::request(call, headers);
     let answered = client.call(node, &request, timeouts).await;
-    let answered =
-        answered.map_err(|_| Error::Failed(format!("no node answered {}", call.target())))?;
+    let answered = answered.map_err(|_| Error::Failed(format!("no node answered {}", call.target())))?;
     let http_client::Answer { status, body, .. } = answered.answer;
     Ok(Answer { status, body })
 }

@@ -42,10 +42,7 @@ impl Wait {
 }
 
 /// Runs `work`, and then gives the nodes `time` for what it has left to do.
-pub async fn settled<T>(
-    time: Duration,
-    work: impl Future<Output = Result<T, Error>>,
-) -> Result<T, Error> {
+pub async fn settled<T>(time: Duration, work: impl Future<Output = Result<T, Error>>) -> Result<T, Error> {
     let result = work.await?;
     tokio::time::sleep(time).await;
     Ok(result)

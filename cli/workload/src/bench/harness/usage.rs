@@ -55,10 +55,7 @@ pub async fn during<T>(
 }
 
 /// Like [`during`], but for each node, including fronts.
-pub async fn by_node<T>(
-    cluster: &Cluster,
-    work: impl Future<Output = Result<T, Error>>,
-) -> Result<(T, ByNode), Error> {
+pub async fn by_node<T>(cluster: &Cluster, work: impl Future<Output = Result<T, Error>>) -> Result<(T, ByNode), Error> {
     let mut before = Vec::new();
     for node in &cluster.nodes {
         before.push(ResourceUsage::of(&[node]).await?);
@@ -128,14 +125,10 @@ impl ResourceUsage {
     }
 
     pub fn since(&self, before: &Self) -> UsageDelta {
-        let sum = |usage: &Self, what: &dyn Fn(&NodeUsage) -> f64| -> f64 {
-            usage.nodes.iter().map(what).sum()
-        };
+        let sum = |usage: &Self, what: &dyn Fn(&NodeUsage) -> f64| -> f64 { usage.nodes.iter().map(what).sum() };
         let grown = |what: &dyn Fn(&NodeUsage) -> f64| sum(self, what) - sum(before, what);
-        let counted =
-            |name: &'static str| grown(&move |node: &NodeUsage| node.scrape.sum(name, &[]));
-        let replicated =
-            |name, label| self.most_advanced(name, label) - before.most_advanced(name, label);
+        let counted = |name: &'static str| grown(&move |node: &NodeUsage| node.scrape.sum(name, &[]));
+        let replicated = |name, label| self.most_advanced(name, label) - before.most_advanced(name, label);
         UsageDelta {
             seconds: (self.at - before.at).as_secs_f64(),
             nodes: self.nodes.len() as f64,
@@ -185,10 +178,7 @@ mod tests {
 
     #[test]
     fn counters_of_nodes_add_up_and_replicated_entries_count_once() {
-        let before = usage(
-            &["usher_wal_syncs_total 5\n", "usher_wal_syncs_total 7\n"],
-            1.0,
-        );
+        let before = usage(&["usher_wal_syncs_total 5\n", "usher_wal_syncs_total 7\n"], 1.0);
         let one = "usher_wal_syncs_total 15\nusher_ledger_commands_total{shard=\"1\"} 40\n\
                    usher_raft_applied_index{group=\"1\"} 4\nusher_raft_applied_index{group=\"0\"} 2\n";
         let two = "usher_wal_syncs_total 10\nusher_ledger_commands_total{shard=\"1\"} 38\n\

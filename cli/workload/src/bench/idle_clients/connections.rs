@@ -20,8 +20,7 @@ use crate::one_thread::on_one_thread;
 /// Connections that are opened at the same time.
 const OPENING_MAX: usize = 100;
 /// The node waits for the rest of the body until its time-out, because the signature covers the whole body.
-const HALF_A_WEBHOOK: &[u8] =
-    b"POST /webhooks/payments/sandbox HTTP/1.1\r\nHost: x\r\nContent-Length: 1000\r\n\r\n{";
+const HALF_A_WEBHOOK: &[u8] = b"POST /webhooks/payments/sandbox HTTP/1.1\r\nHost: x\r\nContent-Length: 1000\r\n\r\n{";
 
 pub(super) struct IdleConnections {
     /// Dropping it closes the connections.
@@ -32,11 +31,7 @@ pub(super) struct IdleConnections {
 
 impl IdleConnections {
     /// Returns when all connections are open.
-    pub(super) async fn open(
-        node: SocketAddr,
-        event: &str,
-        options: Options,
-    ) -> Result<Self, Error> {
+    pub(super) async fn open(node: SocketAddr, event: &str, options: Options) -> Result<Self, Error> {
         let (close, closing) = oneshot::channel();
         let (opened, all_open) = oneshot::channel();
         let event = event.to_owned();
@@ -44,9 +39,7 @@ impl IdleConnections {
         let closed = tokio::spawn(on_one_thread(hold));
         match all_open.await {
             Ok(()) => Ok(Self { close, closed }),
-            Err(_) => Err(join_task(closed)
-                .await
-                .expect_err("without an error they were opened")),
+            Err(_) => Err(join_task(closed).await.expect_err("without an error they were opened")),
         }
     }
 

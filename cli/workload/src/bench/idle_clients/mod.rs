@@ -99,11 +99,7 @@ async fn compare(nodes: &[SocketAddr], options: Options) -> Result<Measurements,
 }
 
 /// The latencies of purchases, and the highest one of a health probe before each of them.
-async fn measure(
-    node: SocketAddr,
-    buyer: &mut RepeatBuyer,
-    purchases: u16,
-) -> Result<(Latencies, u64), Error> {
+async fn measure(node: SocketAddr, buyer: &mut RepeatBuyer, purchases: u16) -> Result<(Latencies, u64), Error> {
     /// Long enough that the changes of one purchase are sent to the streams during the next one.
     const PAUSE: Duration = Duration::from_millis(50);
     let (mut all, mut probe_max_us) = (Vec::new(), 0);
@@ -113,11 +109,7 @@ async fn measure(
         all.push(micros(buyer.purchase().await?));
     }
     let [p50_us, p90_us, max_us] = percentiles(all, [50, 90, 100]);
-    let latencies = Latencies {
-        p50_us,
-        p90_us,
-        max_us,
-    };
+    let latencies = Latencies { p50_us, p90_us, max_us };
     Ok((latencies, probe_max_us))
 }
 

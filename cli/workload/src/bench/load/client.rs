@@ -45,12 +45,7 @@ struct Arrivals {
 }
 
 impl Client {
-    pub(super) fn new(
-        number: usize,
-        target: SocketAddr,
-        bearer: String,
-        organizer: String,
-    ) -> Self {
+    pub(super) fn new(number: usize, target: SocketAddr, bearer: String, organizer: String) -> Self {
         Self {
             number,
             connection: Connection::new(target),
@@ -67,12 +62,7 @@ impl Client {
         &self.organizer
     }
 
-    async fn run(
-        &mut self,
-        run: &Run,
-        stop: Instant,
-        arrivals: Option<&Arrivals>,
-    ) -> Result<(), Error> {
+    async fn run(&mut self, run: &Run, stop: Instant, arrivals: Option<&Arrivals>) -> Result<(), Error> {
         while Instant::now() < stop {
             let start = match arrivals {
                 None => Instant::now(),
@@ -101,12 +91,7 @@ impl Client {
     }
 
     /// Requests the order's seats. `None` if they were not granted.
-    async fn hold(
-        &mut self,
-        run: &Run,
-        mut order: Order,
-        start: Instant,
-    ) -> Result<Option<Order>, Error> {
+    async fn hold(&mut self, run: &Run, mut order: Order, start: Instant) -> Result<Option<Order>, Error> {
         self.fill_reservation(run, &order);
         // Only the order's id is read: see `parse_order_id`.
         let call = calls::reserve(&self.reservation);
@@ -139,8 +124,7 @@ impl Client {
     fn fill_reservation(&mut self, run: &Run, order: &Order) {
         self.holds += 1;
         self.hold_headers.clone_from(&self.bearer);
-        write!(self.hold_headers, "Idempotency-Key: {}\r\n", self.holds)
-            .expect("writing to memory cannot fail");
+        write!(self.hold_headers, "Idempotency-Key: {}\r\n", self.holds).expect("writing to memory cannot fail");
         let wanted = &mut self.reservation;
         wanted.event_id.clone_from(&run.event_id);
         let section = section_name(order.section);
@@ -155,15 +139,7 @@ impl Client {
         let start = Instant::now();
         let what = "a payment";
         let is_paid = |reply: &Reply<'_>| is_accepted(reply).map(|()| reply.status == 200);
-        while !send_raw(
-            Repeat::Unavailable,
-            &mut self.connection,
-            &request,
-            what,
-            is_paid,
-        )
-        .await?
-        {
+        while !send_raw(Repeat::Unavailable, &mut self.connection, &request, what, is_paid).await? {
             if start.elapsed() > PAYMENT_TIMEOUT {
                 let (what, seconds) = (what.to_owned(), PAYMENT_TIMEOUT.as_secs());
                 return Err(Error::TimedOut { what, seconds });
@@ -197,9 +173,7 @@ impl Client {
             is_accepted,
         )
         .await?;
-        run.state()
-            .release
-            .saturating_record(micros(start.elapsed()));
+        run.state().release.saturating_record(micros(start.elapsed()));
         Ok(())
     }
 }
@@ -274,14 +248,8 @@ mod tests {
 
     #[test]
     fn an_order_id_is_found_anywhere_in_the_document() {
-        assert_eq!(
-            parse_order_id(br#"{"order_id":"ab-1","seats":[]}"#),
-            Some("ab-1")
-        );
-        assert_eq!(
-            parse_order_id(br#"{"held_until":"x","order_id":"c"}"#),
-            Some("c")
-        );
+        assert_eq!(parse_order_id(br#"{"order_id":"ab-1","seats":[]}"#), Some("ab-1"));
+        assert_eq!(parse_order_id(br#"{"held_until":"x","order_id":"c"}"#), Some("c"));
         assert_eq!(parse_order_id(br#"{"order":"c"}"#), None);
         assert_eq!(parse_order_id(br#"{"order_id":"c"#), None);
     }
@@ -298,12 +266,7 @@ mod tests {
         let stop = start + Duration::from_millis(130);
         assert_eq!(arrivals.wait(stop).await, Some(start));
         assert_eq!(arrivals.wait(stop).await, Some(start + interval));
-        assert!(
-            arrivals
-                .wait(stop)
-                .await
-                .is_some_and(|at| at >= start + interval * 2)
-        );
+        assert!(arrivals.wait(stop).await.is_some_and(|at| at >= start + interval * 2));
         assert_eq!(arrivals.wait(stop).await, None);
     }
 }

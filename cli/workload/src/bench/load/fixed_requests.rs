@@ -96,8 +96,7 @@ impl Servers {
             Mode::Once | Mode::OnceKeepingAnswers => None,
         };
         let keeps_answers = mode == Mode::OnceKeepingAnswers;
-        let spawn =
-            |(requests, &target)| tokio::spawn(client(target, requests, what, stop, keeps_answers));
+        let spawn = |(requests, &target)| tokio::spawn(client(target, requests, what, stop, keeps_answers));
         let tasks = by_client.into_iter().zip(self.targets.iter().cycle());
         let (mut latencies, mut answers) = (histogram(), Vec::new());
         for (measured, kept) in join_tasks(tasks.map(spawn).collect()).await? {
@@ -135,16 +134,9 @@ async fn client(
                 body: &fixed.body,
             };
             let sent = Instant::now();
-            let answer = send_raw(
-                Repeat::Unavailable,
-                &mut connection,
-                &request,
-                what,
-                |reply| {
-                    (reply.status == fixed.status)
-                        .then(|| keeps_answers.then(|| reply.body.to_vec()))
-                },
-            );
+            let answer = send_raw(Repeat::Unavailable, &mut connection, &request, what, |reply| {
+                (reply.status == fixed.status).then(|| keeps_answers.then(|| reply.body.to_vec()))
+            });
             answers.extend(answer.await?);
             latencies.saturating_record(sent.elapsed().as_micros() as u64);
         }

@@ -27,10 +27,7 @@ pub(super) async fn await_complete(nodes: &[SocketAddr], bearer: &str) -> Result
     let wait = Wait::new(TIMEOUT, POLL_INTERVAL);
     for node in nodes {
         let mut connection = Connection::new(*node);
-        while !send(&mut connection, &call, bearer, "a buyer's orders")
-            .await?
-            .complete
-        {
+        while !send(&mut connection, &call, bearer, "a buyer's orders").await?.complete {
             wait.pause("the read models").await?;
         }
     }

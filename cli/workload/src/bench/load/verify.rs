@@ -53,9 +53,7 @@ async fn wrong_seats(clients: &mut [Client], run: &Run) -> Result<u64, Error> {
     for number in 0..SECTIONS {
         let name = section_name(number);
         let states = map.sections.iter().find(|section| section.name == name);
-        let states = states
-            .map(|section| section.states.as_str())
-            .unwrap_or_default();
+        let states = states.map(|section| section.states.as_str()).unwrap_or_default();
         let width = SEATS_PER_SECTION as usize;
         let expected = &state.taken[number as usize * width..][..width];
         let actual = states.bytes().chain(std::iter::repeat(b'?'));

@@ -9,9 +9,7 @@ use http_client::{Connection, Reply, Request, bearer};
 use super::fixed_requests::{FixedRequest, Mode, Servers};
 use super::run_state::{SECTIONS, section_name};
 use super::{LABEL, Row, setup};
-use crate::bench::harness::{
-    Error, Wait, connections, in_parts, people, section_map, send, send_raw,
-};
+use crate::bench::harness::{Error, Wait, connections, in_parts, people, section_map, send, send_raw};
 use crate::client::{Repeat, api_adapter, challenge};
 use crate::local_cluster::Cluster;
 
@@ -92,10 +90,7 @@ impl WaitingRoomLoad {
 
     fn join_call(&self) -> Call<JoinAnswer> {
         let event_id = self.event_id.clone();
-        calls::queue_join().query(&JoinQuery {
-            event_id,
-            code: None,
-        })
+        calls::queue_join().query(&JoinQuery { event_id, code: None })
     }
 
     /// Joins with all buyers, and waits until the waiting room is open and positions are drawn. Returns their queue tokens.

@@ -28,12 +28,7 @@ pub(crate) struct Watchers {
 
 impl Watchers {
     /// `organizer` is the `Authorization` header line of the event's organizer.
-    pub(crate) fn start(
-        targets: &[SocketAddr],
-        count: usize,
-        event: &str,
-        organizer: &str,
-    ) -> Self {
+    pub(crate) fn start(targets: &[SocketAddr], count: usize, event: &str, organizer: &str) -> Self {
         let cookie = organizer_cookie(organizer);
         let path = format!("/organizer/events/{event}/live");
         let (report, ages) = unbounded_channel();
@@ -75,12 +70,7 @@ pub(crate) fn organizer_cookie(organizer: &str) -> String {
     format!("Cookie: usher_organizer={token}\r\n")
 }
 
-async fn watch(
-    target: SocketAddr,
-    path: &str,
-    cookie: &str,
-    report: &UnboundedSender<u64>,
-) -> Error {
+async fn watch(target: SocketAddr, path: &str, cookie: &str, report: &UnboundedSender<u64>) -> Error {
     let mut connection = Connection::new(target);
     let mut shown = None;
     loop {

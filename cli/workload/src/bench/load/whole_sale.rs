@@ -64,8 +64,7 @@ impl WholeSale {
     pub async fn prepare(plan: SalePlan) -> Result<Self, Error> {
         let targets = &plan.servers.targets;
         let sessions = people::signed_in(targets, plan.people as usize).await?;
-        let event_id =
-            setup::waiting_room(targets, "A whole sale", plan.lobby, ADMIT_PER_MINUTE).await?;
+        let event_id = setup::waiting_room(targets, "A whole sale", plan.lobby, ADMIT_PER_MINUTE).await?;
         let person = |session| Person {
             session,
             queue_token: String::new(),
@@ -84,10 +83,7 @@ impl WholeSale {
 
     pub async fn join(&mut self) -> Result<Row, Error> {
         let event_id = self.event_id.clone();
-        let call = calls::queue_join().query(&JoinQuery {
-            event_id,
-            code: None,
-        });
+        let call = calls::queue_join().query(&JoinQuery { event_id, code: None });
         let request = |person: &Person| FixedRequest::of(&call, &*person.session);
         let requests = self.people.iter().map(request).enumerate().collect();
         let (row, answers) = self.measure::<JoinAnswer>("join", requests).await?;
@@ -101,8 +97,7 @@ impl WholeSale {
     pub async fn await_admission(&self) -> Result<(), Error> {
         let (call, buyers) = (calls::queue_document(&self.event_id), self.plan.buyers());
         let what = "the admission";
-        self.wait_for(&call, what, |room| room.admitted >= buyers.into())
-            .await
+        self.wait_for(&call, what, |room| room.admitted >= buyers.into()).await
     }
 
     pub async fn poll(&mut self) -> Result<Row, Error> {
@@ -136,10 +131,7 @@ impl WholeSale {
         let (row, answers) = self.measure::<ReserveAnswer>("reserve", requests).await?;
         self.orders = answers.into_iter().map(|it| it.order_id).collect();
         let granted_per_s = row.requests_per_s;
-        Ok(Row {
-            granted_per_s,
-            ..row
-        })
+        Ok(Row { granted_per_s, ..row })
     }
 
     /// Ends when every node shows the seats of all buyers as sold.
@@ -150,17 +142,10 @@ impl WholeSale {
             (index, FixedRequest::of(&call, &*person.session))
         };
         let requests = self.buyers.iter().zip(&self.orders).map(request).collect();
-        let (row, _) = self
-            .measure::<serde::de::IgnoredAny>("pay", requests)
+        let (row, _) = self.measure::<serde::de::IgnoredAny>("pay", requests).await?;
+        let (call, sold) = (calls::event_show(&self.event_id), self.plan.buyers() * SEATS_PER_ORDER);
+        self.wait_for(&call, "the sold seats", |it| it.counts.sold == u64::from(sold))
             .await?;
-        let (call, sold) = (
-            calls::event_show(&self.event_id),
-            self.plan.buyers() * SEATS_PER_ORDER,
-        );
-        self.wait_for(&call, "the sold seats", |it| {
-            it.counts.sold == u64::from(sold)
-        })
-        .await?;
         Ok(row)
     }
 
@@ -181,9 +166,7 @@ impl WholeSale {
         let (row, answers) = servers.measure(what, by_client, mode).await?;
         let read = |(client, number): (usize, usize)| {
             let answer = serde_json::from_slice(&answers[client][number]);
-            answer.map_err(|error| {
-                Error::Failed(format!("the answer to {what} cannot be read: {error}"))
-            })
+            answer.map_err(|error| Error::Failed(format!("the answer to {what} cannot be read: {error}")))
         };
         Ok((row, places.into_iter().map(read).collect::<Result<_, _>>()?))
     }

@@ -12,8 +12,7 @@ use super::proxy::Proxy;
 use crate::bench::harness::Error;
 use crate::client::challenge;
 
-const HEADERS: &str =
-    "Accept-Encoding: gzip\r\nAccept-Language: en\r\nSec-Fetch-Site: same-origin\r\n";
+const HEADERS: &str = "Accept-Encoding: gzip\r\nAccept-Language: en\r\nSec-Fetch-Site: same-origin\r\n";
 const REDIRECTS_MAX: usize = 10;
 /// The query of the tracking link.
 const SOURCE: &str = "src=newsletter";
@@ -182,8 +181,7 @@ impl<'a> Browser<'a> {
 
     fn headers(&mut self, first: &str, accepted: &str) -> String {
         let now = Instant::now();
-        self.cookies
-            .retain(|_, (_, end)| end.is_none_or(|end| end > now));
+        self.cookies.retain(|_, (_, end)| end.is_none_or(|end| end > now));
         let pairs = self.cookies.iter();
         let pairs: Vec<_> = pairs.map(|(name, it)| format!("{name}={}", it.0)).collect();
         let cookies = pairs.join("; ");
@@ -270,18 +268,10 @@ mod tests {
 
     #[test]
     fn the_browser_loads_the_copies_that_a_phone_would() {
-        let image = |sizes: &str| {
-            format!(r#"<img src="/l" srcset="/s 320w, /m 640w, /l 1080w" sizes="{sizes}" alt="">"#)
-        };
-        let sizes = [
-            "96px",
-            "(min-width: 56em) 96px, 120px",
-            "(min-width: 56em) 96px, 100vw",
-        ];
+        let image =
+            |sizes: &str| format!(r#"<img src="/l" srcset="/s 320w, /m 640w, /l 1080w" sizes="{sizes}" alt="">"#);
+        let sizes = ["96px", "(min-width: 56em) 96px, 120px", "(min-width: 56em) 96px, 100vw"];
         let page = sizes.map(image).concat() + r#"<img src="/logo">"#;
-        assert_eq!(
-            files(&page).collect::<Vec<_>>(),
-            ["/s", "/m", "/l", "/logo"]
-        );
+        assert_eq!(files(&page).collect::<Vec<_>>(), ["/s", "/m", "/l", "/logo"]);
     }
 }

@@ -20,10 +20,7 @@ pub struct Used {
 
 impl Used {
     /// Runs `work`, and measures until the cluster is idle.
-    pub async fn by(
-        sale: &Sale<'_>,
-        work: impl Future<Output = Result<(), Error>>,
-    ) -> Result<Self, Error> {
+    pub async fn by(sale: &Sale<'_>, work: impl Future<Output = Result<(), Error>>) -> Result<Self, Error> {
         let (proxy, pid) = (&sale.proxy, std::process::id());
         let before = (proxy.requests.get(), proxy.bytes.get(), cpu::seconds(pid)?);
         let settled = usage::by_node(sale.cluster, async {

@@ -107,17 +107,11 @@ impl<'a> Crowd<'a> {
                 email: self.room.habits.email(number),
             });
             let solve = |reply: &Reply<'_>| challenge::solve(reply.body);
-            let solution = proxy
-                .send(number, &api_adapter::request(&call, ""), solve)
-                .await?;
+            let solution = proxy.send(number, &api_adapter::request(&call, ""), solve).await?;
             Ok(Waiting {
                 number,
                 position: 0,
-                tokens: proxy
-                    .call(number, &call, &solution)
-                    .await?
-                    .queue_token
-                    .into(),
+                tokens: proxy.call(number, &call, &solution).await?.queue_token.into(),
             })
         });
         joined.await

@@ -14,8 +14,7 @@ fn tags<'a>(html: &'a str, start: &'a str) -> impl Iterator<Item = (&'a str, &'a
 
 fn options(after_select: &str) -> impl Iterator<Item = (String, bool)> {
     let list = after_select.split("</select>").next().unwrap_or_default();
-    tags(list, "<option")
-        .filter_map(|(tag, _)| Some((quoted(tag, " value=")?, tag.contains(" selected"))))
+    tags(list, "<option").filter_map(|(tag, _)| Some((quoted(tag, " value=")?, tag.contains(" selected"))))
 }
 
 /// The address to which the seats page sends a choice; `None` if nothing can be chosen.
@@ -104,9 +103,6 @@ mod tests {
         let rng = &mut Rng::from_seed(1);
         assert_eq!(quantity(&product("extra"), 2, rng), None);
         let both = product("extra") + &product("ticket");
-        assert_eq!(
-            quantity(&both, 2, rng),
-            Some(("standing-ticket".to_owned(), 1))
-        );
+        assert_eq!(quantity(&both, 2, rng), Some(("standing-ticket".to_owned(), 1)));
     }
 }

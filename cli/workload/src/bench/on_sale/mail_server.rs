@@ -73,10 +73,7 @@ impl MailServer {
             .awaiting_code
             .insert(address.to_owned(), (sender, Instant::now()));
         async {
-            let code = tokio::time::timeout(TIMEOUT, code)
-                .await
-                .ok()
-                .and_then(Result::ok);
+            let code = tokio::time::timeout(TIMEOUT, code).await.ok().and_then(Result::ok);
             code.ok_or_else(|| Error::missing("a sign-in code"))
         }
     }

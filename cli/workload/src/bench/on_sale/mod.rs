@@ -117,15 +117,9 @@ pub async fn run(options: Options, dir: &Path) -> Result<(), Error> {
     // It does not share the people's thread, which would delay its replies.
     let mail = MailServer::start().await?;
     let setup = Setup::new(dir, options.nodes, SHARDS).roles(0, options.fronts);
-    let setup = shop(
-        setup.program(&options.program),
-        &mail,
-        options.mail_connections,
-    );
+    let setup = shop(setup.program(&options.program), &mail, options.mail_connections);
     let json = options.json;
-    let report = on_one_thread(move || {
-        setup.run(async move |cluster| measure(cluster, &mail, &options).await)
-    });
+    let report = on_one_thread(move || setup.run(async move |cluster| measure(cluster, &mail, &options).await));
     print(json, &report.await?);
     Ok(())
 }
@@ -137,9 +131,7 @@ pub fn shop(setup: Setup, mail: &MailServer, mail_connections: Option<u16>) -> S
         smtp = smtp
         from = "Shop <shop@example.org>"
     };
-    mail.extend(
-        mail_connections.map(|count| ("connections_max".to_owned(), i64::from(count).into())),
-    );
+    mail.extend(mail_connections.map(|count| ("connections_max".to_owned(), i64::from(count).into())));
     let limits = RequestLimits {
         is_behind_proxy: true,
         ..RequestLimits::JOINING
@@ -224,16 +216,11 @@ async fn measure_steps(sale: &Sale<'_>, options: &Options) -> Result<Vec<Cost>, 
         }
     }
     let idle = Used::by(sale, settled(SETTLE_TIME, async { Ok(()) })).await?;
-    let cost =
-        |(step, used): (Step, Used)| used.per_person(step.name(), options.sample, Some(&idle));
+    let cost = |(step, used): (Step, Used)| used.per_person(step.name(), options.sample, Some(&idle));
     Ok(used.into_iter().map(cost).collect())
 }
 
-async fn measure_parts(
-    sale: &Sale<'_>,
-    crowd: &Crowd<'_>,
-    options: &Options,
-) -> Result<Vec<Cost>, Error> {
+async fn measure_parts(sale: &Sale<'_>, crowd: &Crowd<'_>, options: &Options) -> Result<Vec<Cost>, Error> {
     let people = options.people;
     let visitors = options.through_pages.unwrap_or(people).min(people);
     let arrivals = Used::by(sale, crowd.arrive(0..visitors)).await?;

@@ -61,8 +61,7 @@ fn noise(x: u32, y: u32, size: u32) -> f32 {
 
 /// A value between -1 and 1 that depends only on the arguments.
 fn random(x: u32, y: u32, seed: u32) -> f32 {
-    let hash =
-        x.wrapping_mul(0x9e37_79b1) ^ y.wrapping_mul(0x85eb_ca77) ^ seed.wrapping_mul(0xc2b2_ae3d);
+    let hash = x.wrapping_mul(0x9e37_79b1) ^ y.wrapping_mul(0x85eb_ca77) ^ seed.wrapping_mul(0xc2b2_ae3d);
     let hash = (hash ^ (hash >> 15)).wrapping_mul(0x2c1b_3c6d);
     let hash = (hash ^ (hash >> 12)).wrapping_mul(0x297a_2d39);
     (hash >> 24) as f32 / 127.5 - 1.0

@@ -73,14 +73,8 @@ impl Proxy {
         }
     }
 
-    pub async fn call<T, Q>(
-        &self,
-        person: u32,
-        call: &Call<T, Q>,
-        headers: &str,
-    ) -> Result<T, Error> {
+    pub async fn call<T, Q>(&self, person: u32, call: &Call<T, Q>, headers: &str) -> Result<T, Error> {
         let read = |reply: &Reply<'_>| api_adapter::answer(call, reply.status, reply.body).ok();
-        self.send(person, &api_adapter::request(call, headers), read)
-            .await
+        self.send(person, &api_adapter::request(call, headers), read).await
     }
 }

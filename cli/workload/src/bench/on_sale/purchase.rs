@@ -82,10 +82,7 @@ impl Visitor<'_> {
     /// Lets the shop find adjacent seats, or else fewer. If it finds none, the visitor tries tickets without seats, and
     /// other nights.
     pub(super) async fn reserve(&mut self) -> Result<(), Error> {
-        let (wait, mut rng) = (
-            Wait::new(TIMEOUT, PAUSE),
-            Rng::from_seed(self.number.into()),
-        );
+        let (wait, mut rng) = (Wait::new(TIMEOUT, PAUSE), Rng::from_seed(self.number.into()));
         let (mut count, mut wants_seats) = (self.seats, true);
         while !self.has_left {
             let path = forms::reserve_path(&self.browser.page);
@@ -142,12 +139,7 @@ impl Visitor<'_> {
     }
 
     /// The form's action, and the field with the number of tickets.
-    fn choice(
-        &self,
-        count: u32,
-        wants_seats: bool,
-        rng: &mut Rng,
-    ) -> Option<(&'static str, String, u32)> {
+    fn choice(&self, count: u32, wants_seats: bool, rng: &mut Rng) -> Option<(&'static str, String, u32)> {
         let page = &self.browser.page;
         if wants_seats {
             // The page lacks this form while no seat is available.
@@ -170,11 +162,7 @@ impl Visitor<'_> {
 
     pub(super) async fn pay(&mut self) -> Result<(), Error> {
         let (card, order) = (format!("pm_card_{}", self.intent.card), self.order()?);
-        let mut form = vec![
-            ("action", "pay"),
-            ("method", &card),
-            ("buyer_name", &self.intent.name),
-        ];
+        let mut form = vec![("action", "pay"), ("method", &card), ("buyer_name", &self.intent.name)];
         form.extend(self.checkout.iter().map(|(a, b)| (a.as_str(), b.as_str())));
         let mail = self.room.mail;
         mail.mailboxes().awaiting_tickets.insert(self.email.clone());

@@ -139,27 +139,18 @@ impl<'a> Room<'a> {
         let (state, is_paused, document) = if self.kind == Kind::WithoutQueue {
             let event = self.proxy.call(0, &calls::event_show(&self.id), "").await?;
             let can_return = event.sale == "sold_out" && event.counts.held > 0;
-            let state = if can_return {
-                "open".into()
-            } else {
-                event.sale
-            };
+            let state = if can_return { "open".into() } else { event.sale };
             (state, false, None)
         } else {
             let document = self.document(0).await?;
-            (
-                document.state.clone(),
-                document.sale.is_paused,
-                Some(document),
-            )
+            (document.state.clone(), document.sale.is_paused, Some(document))
         };
         self.is_paused.set(is_paused || state == "paused");
         if self.is_paused.get() {
             self.misses.set(0);
         }
         self.is_sold_out.update(|it| it || state == "sold_out");
-        self.is_closed
-            .set(state == "closed" || state == "cancelled");
+        self.is_closed.set(state == "closed" || state == "cancelled");
         Ok(document)
     }
 

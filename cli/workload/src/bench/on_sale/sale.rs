@@ -89,11 +89,7 @@ impl<'a> Deref for Sale<'a> {
 
 impl<'a> Sale<'a> {
     /// Creates the event, and waits until people can join at every node.
-    pub async fn create(
-        cluster: &'a Cluster,
-        mail: &'a MailServer,
-        terms: Terms,
-    ) -> Result<Self, Error> {
+    pub async fn create(cluster: &'a Cluster, mail: &'a MailServer, terms: Terms) -> Result<Self, Error> {
         let cores: Vec<_> = cluster.with_role(Role::Core).map(|it| it.http).collect();
         let chart = terms.hall.chart();
         let plan = serde_json::to_string(&chart).expect("texts and numbers are JSON");
@@ -158,8 +154,7 @@ impl<'a> Sale<'a> {
         let missing = || self.mail.mailboxes().awaiting_tickets.len() as u32;
         let wait = Wait::new(TIMEOUT + PAUSE * missing(), PAUSE);
         while let count @ 1.. = missing() {
-            wait.pause(&format!("the tickets of {count} buyers"))
-                .await?;
+            wait.pause(&format!("the tickets of {count} buyers")).await?;
         }
         Ok(())
     }
@@ -176,11 +171,7 @@ impl<'a> Sale<'a> {
         Ok(())
     }
 
-    async fn change(
-        &self,
-        action: Option<&str>,
-        admit_per_minute: Option<u32>,
-    ) -> Result<(), Error> {
+    async fn change(&self, action: Option<&str>, admit_per_minute: Option<u32>) -> Result<(), Error> {
         let request = SaleRequest {
             action: action.map(str::to_owned),
             admit_per_minute,
@@ -198,8 +189,7 @@ impl<'a> Sale<'a> {
                 match self.document(node).await {
                     Ok(room) if room.state == state => break,
                     Ok(_) | Err(Error::Unexpected { status: 404, .. }) => {
-                        wait.pause(&format!("the waiting room's state `{state}`"))
-                            .await?;
+                        wait.pause(&format!("the waiting room's state `{state}`")).await?;
                     }
                     Err(error) => return Err(error),
                 }

@@ -60,9 +60,7 @@ async fn take(visitors: &mut [Visitor<'_>], steps: &[Step], clients: usize) -> R
     let taken = each.try_for_each_concurrent(clients, async |visitor| {
         visitor.take(steps).await?;
         if visitor.has_left {
-            Err(Error::Failed(
-                "the hall is too small for --sample".to_owned(),
-            ))
+            Err(Error::Failed("the hall is too small for --sample".to_owned()))
         } else {
             Ok(())
         }

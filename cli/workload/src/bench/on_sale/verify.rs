@@ -35,12 +35,7 @@ pub async fn draw(sale: &Sale<'_>, people: u32, queue: &[Waiting]) -> Result<(),
 /// Compares the replicas with each other and with the payment provider, as `usher verify` does, and with what the buyers have paid for.
 pub async fn ledger(sale: &Sale<'_>) -> Result<(), Error> {
     let cluster = sale.cluster;
-    let report = verify_nodes(
-        &cluster.admin_addresses(),
-        Some(cluster.provider.address),
-        PATIENCE,
-    )
-    .await?;
+    let report = verify_nodes(&cluster.admin_addresses(), Some(cluster.provider.address), PATIENCE).await?;
     if report.is_broken() {
         return Err(Error::Failed(report.lines().join("\n")));
     }
@@ -48,10 +43,7 @@ pub async fn ledger(sale: &Sale<'_>) -> Result<(), Error> {
         Connection::new(cluster.newest().http),
         calls::event_show(&sale.event.id),
     );
-    let (counts, paid) = (
-        send(&mut core, &call, "", "the event").await?.counts,
-        sale.paid.get(),
-    );
+    let (counts, paid) = (send(&mut core, &call, "", "the event").await?.counts, sale.paid.get());
     if sale.is_sold_out.get() && counts.available * LEFT_ONE_IN > counts.sold {
         return Err(Error::Failed(format!(
             "buyers have found no seats, and the event has {counts:?}"

@@ -150,10 +150,7 @@ impl<'a> Visitor<'a> {
                 format!("{}{name_end}={token}", it.cookie_name("queue"))
             }
             _ => {
-                let (name, address) = (
-                    it.cookie_name("unverified"),
-                    URL_SAFE_NO_PAD.encode(&it.email),
-                );
+                let (name, address) = (it.cookie_name("unverified"), URL_SAFE_NO_PAD.encode(&it.email));
                 format!("{name}={}.{address}", waiting.tokens)
             }
         };
@@ -201,8 +198,7 @@ impl<'a> Visitor<'a> {
                 }
             }
             Step::Verification => {
-                self.await_page(&queue, "name=\"turn\" value=\"near\"")
-                    .await?;
+                self.await_page(&queue, "name=\"turn\" value=\"near\"").await?;
                 if !self.has_left {
                     self.sign_in(&[("turn", "near")]).await?;
                 }
@@ -232,9 +228,7 @@ impl<'a> Visitor<'a> {
             ("return_to", &return_to),
             ("key", &key),
         ];
-        self.browser
-            .submit("/signin", &[&form, further].concat())
-            .await?;
+        self.browser.submit("/signin", &[&form, further].concat()).await?;
         if self.has_false_address {
             self.has_left = true;
             return Ok(());

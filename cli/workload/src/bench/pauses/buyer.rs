@@ -22,10 +22,7 @@ const OPENING_TIMEOUT: Duration = Duration::from_secs(20);
 const OPENING_PAUSE: Duration = Duration::from_millis(50);
 
 /// Creates an event, and returns its id.
-pub(super) async fn create_event(
-    addresses: &[SocketAddr],
-    sections: Vec<SectionRequest>,
-) -> Result<String, Error> {
+pub(super) async fn create_event(addresses: &[SocketAddr], sections: Vec<SectionRequest>) -> Result<String, Error> {
     let event = requests::event_on_fewest_shards(
         "Pauses",
         "Bench",
@@ -69,10 +66,7 @@ impl Buyer {
     }
 
     /// Like [`reserve`](Self::reserve), but repeats the request until the event is open on all nodes.
-    pub(super) async fn reserve_when_open(
-        &self,
-        call: &Call<ReserveAnswer>,
-    ) -> Result<uuid::Uuid, Error> {
+    pub(super) async fn reserve_when_open(&self, call: &Call<ReserveAnswer>) -> Result<uuid::Uuid, Error> {
         let wait = Wait::new(OPENING_TIMEOUT, OPENING_PAUSE);
         loop {
             match granted_order(&self.request_seats(call).await?) {

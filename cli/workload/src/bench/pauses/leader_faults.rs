@@ -41,11 +41,7 @@ pub(super) async fn kill_leader(cluster: &mut Cluster, writers: &Writers) -> Res
 
 /// Transfers the leadership of one shard to the next node. Returns the shard's longest pause in milliseconds.
 /// Successive numbers select the shards in turn.
-pub(super) async fn transfer_leader(
-    cluster: &Cluster,
-    writers: &Writers,
-    number: usize,
-) -> Result<u64, Error> {
+pub(super) async fn transfer_leader(cluster: &Cluster, writers: &Writers, number: usize) -> Result<u64, Error> {
     let leaders = await_leaders(cluster, writers).await?;
     let (group, leader) = leaders
         .into_iter()

@@ -42,11 +42,9 @@ impl Pauses {
 
     /// A summary in one line; `None` if there are no pauses.
     pub fn line(&self, what: &str) -> Option<String> {
-        let ([p50, p90, p99, longest], count) =
-            (percentiles(self.0.clone(), [50, 90, 99, 100]), self.0.len());
-        (count > 0).then(|| {
-            format!("{count} {what}: pause p50 {p50} ms, p90 {p90} ms, p99 {p99} ms, longest {longest} ms")
-})
+        let ([p50, p90, p99, longest], count) = (percentiles(self.0.clone(), [50, 90, 99, 100]), self.0.len());
+        (count > 0)
+            .then(|| format!("{count} {what}: pause p50 {p50} ms, p90 {p90} ms, p99 {p99} ms, longest {longest} ms"))
     }
 
     pub(super) fn print(&self, progress: &Progress, what: &str) {

@@ -17,11 +17,7 @@ use crate::statistics::millis;
 const TRANSFER_TIMEOUT: Duration = Duration::from_secs(300);
 
 /// Holds `seats` seats, kills the last node, deletes its data, and replaces it with a new node.
-pub(super) async fn measure(
-    cluster: &mut Cluster,
-    seats: u32,
-    progress: &Progress,
-) -> Result<Replacement, Error> {
+pub(super) async fn measure(cluster: &mut Cluster, seats: u32, progress: &Progress) -> Result<Replacement, Error> {
     let seats = hold_all_seats(&cluster.http_addresses(), seats).await?;
     progress.print(&format!("{seats} seats are held"));
     let lost = cluster.nodes.len() - 1;

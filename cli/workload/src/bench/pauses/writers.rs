@@ -71,8 +71,7 @@ impl Writers {
         if let Entry::Vacant(entry) = self.answers.entry(group) {
             let answers = entry.insert(Answers::default()).clone();
             let stopped = self.stopped.clone();
-            self.tasks
-                .push(tokio::spawn(write(buyer, call, answers, stopped)));
+            self.tasks.push(tokio::spawn(write(buyer, call, answers, stopped)));
         }
         Ok(())
     }

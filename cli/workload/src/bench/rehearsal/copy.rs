@@ -34,8 +34,7 @@ const PLANNED_IN_MS: i64 = 12 * HOUR_MS;
 const CODE: &str = "REHEARSAL";
 /// Single-use codes that the crowd leaves to the team.
 const TEAM_CODES: u32 = 5;
-const IMPRINT: &str =
-    "This shop is a rehearsal. No card is charged, and its tickets are not valid.";
+const IMPRINT: &str = "This shop is a rehearsal. No card is charged, and its tickets are not valid.";
 
 pub struct ShopCopy {
     /// That of the crowd.
@@ -57,10 +56,7 @@ pub async fn start_cluster(plan: &Plan, mail: &MailServer) -> Result<Cluster, Er
         from = "Rehearsal <shop@example.org>"
     };
     let limits = [
-        (
-            "connections_max",
-            original.mail_connections.map(|it| it as u32),
-        ),
+        ("connections_max", original.mail_connections.map(|it| it as u32)),
         ("emails_per_minute", original.emails_per_minute),
     ];
     mail.extend(
@@ -147,9 +143,7 @@ impl ShopCopy {
                 }),
                 ..phase.clone()
             };
-            let created = copy
-                .send(calls::phase_create(&copy.nights[0], &phase))
-                .await?;
+            let created = copy.send(calls::phase_create(&copy.nights[0], &phase)).await?;
             copy.phases.push(created);
         }
         Ok(copy)
@@ -163,9 +157,7 @@ impl ShopCopy {
             let mut nights = plan.original.nights.iter();
             let new = if nights.any(|it| it.chart.as_ref() == Some(id)) {
                 let chart = self.send(calls::chart_create(Bytes::from(file))).await?;
-                chart
-                    .chart_id
-                    .ok_or_else(|| Error::missing("the hall plan"))?
+                chart.chart_id.ok_or_else(|| Error::missing("the hall plan"))?
             } else {
                 let picture = self.send(calls::picture_create(Bytes::from(file))).await?;
                 picture.picture_id
@@ -213,20 +205,14 @@ impl ShopCopy {
     }
 
     /// The codes with which the crowd joins a phase, and those for the team.
-    pub async fn codes(
-        &self,
-        plan: &Plan,
-        index: usize,
-    ) -> Result<(Vec<String>, Vec<String>), Error> {
+    pub async fn codes(&self, plan: &Plan, index: usize) -> Result<(Vec<String>, Vec<String>), Error> {
         let request = &plan.original.phases[index];
         if request.codes.is_none() {
             let code = Vec::from_iter(shared_code(request, index));
             return Ok((code.clone(), code));
         }
         let number = self.phases[index].number.to_string();
-        let file = self
-            .send(calls::phase_codes(&self.nights[0], &number))
-            .await?;
+        let file = self.send(calls::phase_codes(&self.nights[0], &number)).await?;
         let file = String::from_utf8_lossy(&file);
         let mut codes = Vec::from_iter(file.lines().skip(1).map(str::to_owned));
         let spare = (TEAM_CODES as usize).min(codes.len() / 2);

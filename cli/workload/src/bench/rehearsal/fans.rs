@@ -87,8 +87,7 @@ impl Habits for Fans {
             };
         }
         let buys = Rng::from_seed(number.into()).below(100) < BUYING_PERCENT.into();
-        let time =
-            |seconds: u32| Duration::from_secs(if self.is_hurried { 0 } else { seconds.into() });
+        let time = |seconds: u32| Duration::from_secs(if self.is_hurried { 0 } else { seconds.into() });
         Intent {
             tickets: if buys {
                 TICKETS_PER_BUYER.min(self.tickets_max)

@@ -84,11 +84,7 @@ struct Rehearsal<'a> {
 }
 
 /// Calls `announce` when the copy answers. Dropping the future kills the copy's processes.
-pub async fn run(
-    plan: Plan,
-    mail: Arc<MailServer>,
-    announce: impl FnOnce(Access),
-) -> Result<Report, Error> {
+pub async fn run(plan: Plan, mail: Arc<MailServer>, announce: impl FnOnce(Access)) -> Result<Report, Error> {
     let mut cluster = copy::start_cluster(&plan, &mail).await?;
     let copy = ShopCopy::create(&cluster, &plan).await?;
     announce(copy.access(&plan));

@@ -65,10 +65,7 @@ impl Report {
         };
         let (code_waits, missing) = {
             let mailboxes = rehearsal.mail.mailboxes();
-            (
-                mailboxes.code_waits_s.clone(),
-                mailboxes.awaiting_tickets.len(),
-            )
+            (mailboxes.code_waits_s.clone(), mailboxes.awaiting_tickets.len())
         };
         let [code_s, slow_code_s, longest_code_s] = percentiles(code_waits, [50, 90, 100]);
         for sale in &sales {
@@ -91,9 +88,7 @@ impl Report {
         let none = || "none".to_owned();
         report.add(
             "Alerts",
-            Some(alerts.join("; "))
-                .filter(|it| !it.is_empty())
-                .unwrap_or_else(none),
+            Some(alerts.join("; ")).filter(|it| !it.is_empty()).unwrap_or_else(none),
         );
         report.add_machine(rehearsal, &sales);
         report
@@ -110,24 +105,15 @@ impl Report {
         } else {
             "not sold out in"
         };
-        let pause = if sale.was_paused {
-            ", pauses included"
-        } else {
-            ""
-        };
+        let pause = if sale.was_paused { ", pauses included" } else { "" };
         self.add(
             &sale.name,
             format!("{end} {time}{pause}: {tickets} tickets for {buyers} buyers"),
         );
-        let mut arrivals = format!(
-            "{} people in {}",
-            sale.arrived,
-            self::time(sale.arrivals.seconds)
-        );
+        let mut arrivals = format!("{} people in {}", sale.arrived, self::time(sale.arrivals.seconds));
         let has_queue = sale.admit_per_minute.is_some();
         if has_queue && sale.arrivals.seconds > f64::from(ARRIVAL_MINUTES * 60) {
-            arrivals +=
-                &format!(". If they come in the last {ARRIVAL_MINUTES} min, some miss the draw");
+            arrivals += &format!(". If they come in the last {ARRIVAL_MINUTES} min, some miss the draw");
         }
         self.add("  Arrivals", arrivals);
         let waits = sale.turns.iter().map(|it| it.0).collect();
@@ -149,10 +135,7 @@ impl Report {
 
     fn add_machine(&mut self, rehearsal: &Rehearsal<'_>, sales: &[SaleResult]) {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
-        let (peak, memory) = (
-            rehearsal.meter.peak_cores.get(),
-            rehearsal.meter.peak_memory_mib.get(),
-        );
+        let (peak, memory) = (rehearsal.meter.peak_cores.get(), rehearsal.meter.peak_memory_mib.get());
         let own = memory_peak_mib(std::process::id());
         self.add(
             "Peaks",
@@ -164,10 +147,7 @@ impl Report {
             let spent: Spent = sales.iter().map(what).sum();
             [spent.shop_s, spent.crowd_s].map(|it| it / f64::from(count.max(1)))
         };
-        let (arrival, purchase) = (
-            each(|it| it.arrivals, arrived),
-            each(|it| it.purchases, buyers),
-        );
+        let (arrival, purchase) = (each(|it| it.arrivals, arrived), each(|it| it.purchases, buyers));
         for (label, count, times) in [
             ("CPU per arrival", arrived, arrival),
             ("CPU per purchase", buyers, purchase),
@@ -178,22 +158,22 @@ impl Report {
             }
         }
         if rehearsal.plan.trouble.is_none() && buyers >= SAMPLE_MIN {
-            let per_minute =
-                |cpu_s: f64| (cores as f64 * 60.0 / cpu_s).clamp(1.0, CAPACITY_MAX) as u32;
+            let per_minute = |cpu_s: f64| (cores as f64 * 60.0 / cpu_s).clamp(1.0, CAPACITY_MAX) as u32;
             let (arrivals, purchases) = (per_minute(arrival[0]), per_minute(purchase[0]));
-            let text = format!(
-                "{arrivals} arrivals or {purchases} purchases a minute, calculated from the shop's CPU time"
-            );
+            let text =
+                format!("{arrivals} arrivals or {purchases} purchases a minute, calculated from the shop's CPU time");
             self.add("Capacity", text);
             self.capacity = Some((arrivals, purchases));
         }
         let waiting = sales.iter().map(|it| it.arrived).max().unwrap_or(0);
         let poll_cores = each(|it| it.polls, arrived)[0] * f64::from(waiting) / POLL_INTERVAL_S;
-        self.add("Left out", format!("repeated polls of waiting people (about {poll_cores:.1} cores), live seat maps, TLS, the network,"));
         self.add(
-            "",
-            "and the real delays of mail server and payment provider".to_owned(),
+            "Left out",
+            format!(
+                "repeated polls of waiting people (about {poll_cores:.1} cores), live seat maps, TLS, the network,"
+            ),
         );
+        self.add("", "and the real delays of mail server and payment provider".to_owned());
     }
 }
 

@@ -68,15 +68,10 @@ pub async fn run(rehearsal: &Rehearsal<'_>) -> Result<Vec<SaleResult>, Error> {
         copy.change_phase(index, &end).await?;
     }
     let nights = copy.nights.iter().zip(&plan.original.nights);
-    let rooms = Vec::from_iter(nights.map(|(id, night)| {
-        Room {
-            kind: night
-                .queue
-                .as_ref()
-                .map_or(Kind::WithoutQueue, |_| Kind::Event),
-            verify_at_turn: night.queue.as_ref().is_some_and(|it| it.verify_at_turn),
-            ..rehearsal.room(id)
-        }
+    let rooms = Vec::from_iter(nights.map(|(id, night)| Room {
+        kind: night.queue.as_ref().map_or(Kind::WithoutQueue, |_| Kind::Event),
+        verify_at_turn: night.queue.as_ref().is_some_and(|it| it.verify_at_turn),
+        ..rehearsal.room(id)
     }));
     results.push(sell(rehearsal, &rooms, None, &mut people, idle).await?);
     Ok(results)
@@ -99,11 +94,7 @@ async fn sell(
     };
     let crowds = Vec::from_iter(rooms.iter().map(|room| Crowd::new(room, manner)));
     let is_first = rehearsal.opened_at.get().is_none();
-    let lobby = if is_first {
-        rehearsal.plan.lobby
-    } else {
-        Duration::ZERO
-    };
+    let lobby = if is_first { rehearsal.plan.lobby } else { Duration::ZERO };
     let opening = Opening {
         rehearsal,
         rooms,
@@ -112,34 +103,17 @@ async fn sell(
     };
     let (expected, before) = (people.numbers.len(), meter.read());
     let arrivals = (0..).zip(&crowds).map(|(index, crowd)| {
-        let mut numbers = Vec::from_iter(
-            people
-                .numbers
-                .iter()
-                .copied()
-                .skip(index)
-                .step_by(rooms.len()),
-        );
+        let mut numbers = Vec::from_iter(people.numbers.iter().copied().skip(index).step_by(rooms.len()));
         if request.is_some_and(|it| it.codes.is_some()) {
             numbers.truncate(rooms[index].codes.len());
         }
-        let sessions = numbers
-            .iter()
-            .filter_map(|it| people.sessions.remove_entry(it));
+        let sessions = numbers.iter().filter_map(|it| people.sessions.remove_entry(it));
         crowd.sessions.replace(sessions.collect());
         crowd.arrive(numbers.into_iter())
     });
     let arrivals = Vec::from_iter(arrivals);
-    let arrived = || {
-        crowds
-            .iter()
-            .map(|it| it.waiting.borrow().len())
-            .sum::<usize>()
-    };
-    let joining = opening.after(
-        || arrived() as f64 / expected as f64,
-        try_join_all(arrivals),
-    );
+    let arrived = || crowds.iter().map(|it| it.waiting.borrow().len()).sum::<usize>();
+    let joining = opening.after(|| arrived() as f64 / expected as f64, try_join_all(arrivals));
     let status = || format!("{name}: {} people have arrived", arrived());
     rehearsal.showing(status, joining).await?;
     let (arrivals, arrived) = (meter.since(before).above(idle), arrived() as u32);
@@ -151,9 +125,7 @@ async fn sell(
         "have signed in, and there is no waiting room"
     };
     let wait_s = opening.wait().as_secs();
-    progress.print(&format!(
-        "{name}: {arrived} people {place}. It opens in {wait_s} s"
-    ));
+    progress.print(&format!("{name}: {arrived} people {place}. It opens in {wait_s} s"));
 
     // Admission waits while a large crowd reads its positions, which real people do all at once.
     let rates = opening.open().await?;
@@ -176,23 +148,17 @@ async fn sell(
     page_times.borrow_mut().reset();
 
     let before = meter.read();
-    let winners = request
-        .and_then(|it| it.ballot.as_ref())
-        .map(|it| it.winners);
+    let winners = request.and_then(|it| it.ballot.as_ref()).map(|it| it.winners);
     let turns = crowds.iter().map(async |crowd| {
         let mut queue = crowd.waiting.take();
-        let losers = queue
-            .split_off(queue.partition_point(|it| winners.is_none_or(|last| it.position < last)));
+        let losers = queue.split_off(queue.partition_point(|it| winners.is_none_or(|last| it.position < last)));
         let rest = crowd.take_turns(queue).await?;
         Ok::<_, Error>(rest.into_iter().chain(losers))
     });
     let total = |what: fn(&Room<'_>) -> u32| rooms.iter().map(what).sum::<u32>();
     let was_paused = Cell::new(false);
     let status = || {
-        let (turns, errors) = (
-            rehearsal.fans.turns.borrow().len(),
-            rehearsal.fans.errors.get(),
-        );
+        let (turns, errors) = (rehearsal.fans.turns.borrow().len(), rehearsal.fans.errors.get());
         let (holders, sold) = (total(|it| it.holders.get()), total(|it| it.paid.get()));
         let is_paused = rooms.iter().any(|it| it.is_paused.get());
         was_paused.update(|it| it || is_paused);
@@ -202,9 +168,7 @@ async fn sell(
         )
     };
     let rests = rehearsal.showing(&status, try_join_all(turns)).await?;
-    rehearsal
-        .showing(&status, rehearsal.await_ticket_emails())
-        .await;
+    rehearsal.showing(&status, rehearsal.await_ticket_emails()).await;
     let purchases = meter.since(before).above(idle);
 
     for person in rests.into_iter().flatten() {
@@ -213,9 +177,7 @@ async fn sell(
     }
     let mut buyers = Vec::from_iter(crowds.iter().flat_map(|it| it.buyers.take()));
     buyers.sort_unstable();
-    people
-        .numbers
-        .retain(|it| buyers.binary_search(it).is_err());
+    people.numbers.retain(|it| buyers.binary_search(it).is_err());
     let last_paid = rooms.iter().filter_map(|it| it.last_paid.get()).max();
     let mut rate = None;
     for room in rooms.iter().filter(|it| it.kind != Kind::WithoutQueue) {

@@ -37,11 +37,7 @@ pub enum Trouble {
 impl Trouble {
     /// The number of the copy's nodes.
     pub fn nodes(trouble: Option<Self>) -> u64 {
-        if trouble == Some(Self::FailedNode) {
-            3
-        } else {
-            1
-        }
+        if trouble == Some(Self::FailedNode) { 3 } else { 1 }
     }
 
     /// The same as that of the alert that the live page should raise.
@@ -69,9 +65,7 @@ pub(super) async fn run(rehearsal: &Rehearsal<'_>, cluster: &mut Cluster) -> Res
     }
     let (start, name) = (Instant::now(), trouble.name());
     fans.trouble_since.set(Some(start));
-    rehearsal
-        .progress
-        .print(&format!("The trouble begins: {name}"));
+    rehearsal.progress.print(&format!("The trouble begins: {name}"));
     // A short sale is followed by the time that the live page needs.
     let lasts = async {
         let is_named = || rehearsal.alerts.borrow().iter().any(|it| it.name == name);

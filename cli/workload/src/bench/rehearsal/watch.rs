@@ -64,10 +64,7 @@ fn note(rehearsal: &Rehearsal<'_>, name: String) {
     if alerts.iter().any(|it| it.name == name) {
         return;
     }
-    let when = match (
-        rehearsal.fans.trouble_since.get(),
-        rehearsal.opened_at.get(),
-    ) {
+    let when = match (rehearsal.fans.trouble_since.get(), rehearsal.opened_at.get()) {
         (Some(start), _) => format!("{} s after the trouble began", start.elapsed().as_secs()),
         (None, Some(start)) => format!("{} s after the opening", start.elapsed().as_secs()),
         (None, None) => "before the opening".to_owned(),
@@ -79,11 +76,7 @@ fn note(rehearsal: &Rehearsal<'_>, name: String) {
 
 impl Rehearsal<'_> {
     /// Prints the `status` at intervals until `work` is done.
-    pub(super) async fn showing<T>(
-        &self,
-        status: impl Fn() -> String,
-        work: impl Future<Output = T>,
-    ) -> T {
+    pub(super) async fn showing<T>(&self, status: impl Fn() -> String, work: impl Future<Output = T>) -> T {
         let mut work = Box::pin(work);
         loop {
             match tokio::time::timeout(PROGRESS_INTERVAL, &mut work).await {

@@ -143,10 +143,7 @@ mod tests {
         ] {
             let all = addresses(ring);
             let canonical = |(_, email): &(_, String)| Address::parse(email).unwrap().canonical();
-            assert_eq!(
-                all.iter().map(canonical).collect::<BTreeSet<_>>().len(),
-                451
-            );
+            assert_eq!(all.iter().map(canonical).collect::<BTreeSet<_>>().len(), 451);
             let of_ring = all.iter().filter(|(party, _)| *party == Party::Reseller);
             let domains = of_ring.map(|(_, email)| email.split_once('@').unwrap().1);
             assert_eq!(domains.collect::<BTreeSet<_>>().len(), expected, "{ring:?}");

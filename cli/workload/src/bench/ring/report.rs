@@ -58,8 +58,7 @@ struct Profit {
 impl Row {
     fn new(party: Party, honest: &Outcome, draws: &[Outcome]) -> Self {
         let tallies = || draws.iter().map(|draw| draw.tallies[party as usize]);
-        let mean =
-            |of: fn(Tally) -> u64| tallies().map(of).sum::<u64>() as f64 / draws.len() as f64;
+        let mean = |of: fn(Tally) -> u64| tallies().map(of).sum::<u64>() as f64 / draws.len() as f64;
         let alone = (party != Party::Reseller).then_some(honest.tallies[party as usize]);
         let seats = mean(|it| it.seats);
         Self {
@@ -76,12 +75,7 @@ impl Row {
 
 impl Report {
     /// `honest` is the sale without the reseller. `draws` must not be empty.
-    pub(super) fn new(
-        ring: Ring,
-        verify_at_turn: bool,
-        honest: &Outcome,
-        draws: &[Outcome],
-    ) -> Self {
+    pub(super) fn new(ring: Ring, verify_at_turn: bool, honest: &Outcome, draws: &[Outcome]) -> Self {
         let groups = Party::ALL.map(|party| Row::new(party, honest, draws));
         let paid = (groups[Party::Reseller as usize].seats * PRICE as f64).round() as i64;
         let alerts: Vec<_> = draws.iter().filter_map(|it| it.fraud_alert).collect();
@@ -145,10 +139,7 @@ impl Report {
 impl fmt::Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (mode, draws) = (self.mode(), self.draws);
-        writeln!(
-            f,
-            "{mode}: {SEATS} seats, means of the verified draws ({draws})\n"
-        )?;
+        writeln!(f, "{mode}: {SEATS} seats, means of the verified draws ({draws})\n")?;
         let rows = table(&self.groups, |row| {
             vec![
                 text("group", row.group.name()),
@@ -161,10 +152,7 @@ impl fmt::Display for Report {
         });
         writeln!(f, "{}\n", rows.unwrap_or_default())?;
         let (groups, frauds) = (self.group_alerts, self.fraud_alerts);
-        writeln!(
-            f,
-            "alert about a large group: before {groups} of {draws} draws"
-        )?;
+        writeln!(f, "alert about a large group: before {groups} of {draws} draws")?;
         write!(f, "fraud alert: in {frauds} of {draws} sales")?;
         if let Some(seconds) = self.fraud_alert_s {
             write!(f, ", after {seconds:.0} s")?;
@@ -213,8 +201,7 @@ mod tests {
 
     #[test]
     fn the_mean_share_may_reach_its_bound_and_bought_accounts_have_none() {
-        let failures =
-            |ring, seats: [u64; 2]| Report::new(ring, false, &sale(0), &seats.map(sale)).failures();
+        let failures = |ring, seats: [u64; 2]| Report::new(ring, false, &sale(0), &seats.map(sale)).failures();
         for (ring, seats) in [(Ring::Mailbox, 9), (Ring::Domain, 51), (Ring::Domains, 126)] {
             assert_eq!(failures(ring, [seats - 4, seats + 4]), [""; 0]);
             assert_eq!(failures(ring, [seats, seats + 1]).len(), 1, "{ring:?}");

@@ -16,9 +16,7 @@ use http_client::{Connection, Reply, bearer};
 use ops::entropy::random_hex;
 
 use super::crowd::{Account, LIMIT, Party};
-use crate::bench::harness::{
-    Error, Wait, ask, connections, draws, in_parts, send, send_raw, with_waiting_room,
-};
+use crate::bench::harness::{Error, Wait, ask, connections, draws, in_parts, send, send_raw, with_waiting_room};
 use crate::bench::scalper::PRICE;
 use crate::client::open_event::{self, OpenedEvent, rfc3339};
 use crate::client::requests::{self, TicketLimits};
@@ -80,15 +78,8 @@ pub(super) struct SoldOut {
     outcome: Outcome,
 }
 
-pub(super) async fn sell(
-    node: SocketAddr,
-    crowd: &[&Account],
-    verify_at_turn: bool,
-) -> Result<SoldOut, Error> {
-    let (sale, mut outcome) = (
-        Sale::create(node, verify_at_turn).await?,
-        Outcome::default(),
-    );
+pub(super) async fn sell(node: SocketAddr, crowd: &[&Account], verify_at_turn: bool) -> Result<SoldOut, Error> {
+    let (sale, mut outcome) = (Sale::create(node, verify_at_turn).await?, Outcome::default());
     let mut connections = sale.connections();
     let entries = in_parts(&mut connections, crowd, async |connection, account| {
         sale.enter(connection, account, verify_at_turn).await
@@ -123,11 +114,7 @@ pub(super) async fn sell(
     if sold != u64::from(SEATS) {
         return Err(Error::Failed(format!("{sold} of {SEATS} seats were sold")));
     }
-    Ok(SoldOut {
-        sale,
-        start,
-        outcome,
-    })
+    Ok(SoldOut { sale, start, outcome })
 }
 
 impl SoldOut {
@@ -229,21 +216,13 @@ impl Sale {
         }))
     }
 
-    async fn join(
-        &self,
-        connection: &mut Connection,
-        account: &Account,
-        is_signed_in: bool,
-    ) -> Result<Answer, Error> {
+    async fn join(&self, connection: &mut Connection, account: &Account, is_signed_in: bool) -> Result<Answer, Error> {
         let (event_id, email) = (self.event.id.clone(), account.email.clone());
         let unverified = calls::queue_join_unverified(&UnverifiedJoin {
             event_id: event_id.clone(),
             email,
         });
-        let signed_in = calls::queue_join().query(&JoinQuery {
-            event_id,
-            code: None,
-        });
+        let signed_in = calls::queue_join().query(&JoinQuery { event_id, code: None });
         let request = if is_signed_in {
             api_adapter::request(&signed_in, &account.bearer)
         } else {
@@ -338,11 +317,7 @@ impl Sale {
         let (last, _) = turns.last().ok_or_else(|| Error::missing("a buyer"))?;
         let (call, token) = (calls::queue_status(), bearer(&last.token));
         let wait = Wait::new(TIMEOUT, PAUSE);
-        while send(&mut connections[0], &call, &token, "a poll")
-            .await?
-            .state()
-            != QueueState::Admitted
-        {
+        while send(&mut connections[0], &call, &token, "a poll").await?.state() != QueueState::Admitted {
             wait.pause("the admission of the last buyer").await?;
         }
         Ok(turns)

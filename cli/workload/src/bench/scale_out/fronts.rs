@@ -63,11 +63,7 @@ async fn add_fronts(cluster: &mut Cluster, count: u64) -> Result<f64, Error> {
     Ok(longest.as_secs_f64())
 }
 
-async fn poll(
-    cluster: &Cluster,
-    room: &WaitingRoomLoad,
-    tokens: &[String],
-) -> Result<Polls, Error> {
+async fn poll(cluster: &Cluster, room: &WaitingRoomLoad, tokens: &[String]) -> Result<Polls, Error> {
     let (_, used) = usage::by_node(cluster, room.poll_once(tokens, CLIENTS)).await?;
     let reads = used.each(Role::Front, |node| node.requests);
     let total: f64 = reads.iter().sum();

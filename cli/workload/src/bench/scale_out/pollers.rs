@@ -196,8 +196,7 @@ impl Poller {
         if is_public {
             self.schedule.public_polls -= 1;
         } else {
-            let status: QueueStatusAnswer =
-                serde_json::from_slice(reply.body).map_err(io::Error::other)?;
+            let status: QueueStatusAnswer = serde_json::from_slice(reply.body).map_err(io::Error::other)?;
             self.schedule = Schedule::after(&status);
         }
         Ok(())

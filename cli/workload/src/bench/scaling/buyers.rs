@@ -45,14 +45,9 @@ pub(super) async fn measure(plan: &Plan<'_>, results: &mut Measurements) -> Resu
     measured.await
 }
 
-async fn measure_joins(
-    cluster: &Cluster,
-    room: &WaitingRoomLoad,
-    buyers: &[String],
-) -> Result<Joins, Error> {
+async fn measure_joins(cluster: &Cluster, room: &WaitingRoomLoad, buyers: &[String]) -> Result<Joins, Error> {
     sleep(SETTLE_TIME).await;
-    let (row, used) =
-        usage::during(cluster, settled(SETTLE_TIME, room.join(buyers, CLIENTS))).await?;
+    let (row, used) = usage::during(cluster, settled(SETTLE_TIME, room.join(buyers, CLIENTS))).await?;
     let count = buyers.len() as f64;
     Ok(Joins {
         buyers: buyers.len(),

@@ -20,8 +20,7 @@ pub(super) async fn measure(plan: &Plan<'_>, results: &mut Measurements) -> Resu
     for &nodes in &plan.options.nodes {
         let mut spreads = &[SPREAD][..];
         if nodes == 3 {
-            let runs =
-                ["all", "leader"].map(|targets| CLIENTS.map(|clients| (1, clients, targets)));
+            let runs = ["all", "leader"].map(|targets| CLIENTS.map(|clients| (1, clients, targets)));
             run_all(plan, nodes, 1, runs.concat(), results).await?;
             spreads = &plan.options.shards;
         }

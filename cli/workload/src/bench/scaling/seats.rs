@@ -9,9 +9,7 @@ use http_client::Connection;
 use super::measurements::{EventCost, HeldSeats};
 use super::{Measurements, Plan, SETTLE_TIME};
 use crate::bench::harness::usage::{self, ResourceUsage};
-use crate::bench::harness::{
-    CORE_NODES, Error, Grid, Setup, Wait, get, process, section_map, settled, time_restart,
-};
+use crate::bench::harness::{CORE_NODES, Error, Grid, Setup, Wait, get, process, section_map, settled, time_restart};
 use crate::bench::pauses::hold_seats::hold_all_seats;
 use crate::client::requests::TicketLimits;
 use crate::client::{open_event, requests};

@@ -98,10 +98,7 @@ fn spread(it: &Spread) -> Vec<Cell> {
 }
 
 fn shard_nodes(it: &ShardNodes) -> Vec<Cell> {
-    let ratio = |of: fn(Work) -> f64| {
-        it.ratio
-            .map_or(String::new(), |it| format!("{:.2}", of(it)))
-    };
+    let ratio = |of: fn(Work) -> f64| it.ratio.map_or(String::new(), |it| format!("{:.2}", of(it)));
     vec![
         text("shard nodes", it.shard_nodes),
         number("orders/s", 0, it.orders_per_s),

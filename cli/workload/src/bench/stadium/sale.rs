@@ -37,11 +37,7 @@ pub(super) struct Sale {
 
 impl Sale {
     /// Signs the buyers in, creates the event on `spread` shards, and waits until the cluster is idle.
-    pub(super) async fn prepare(
-        cluster: &Cluster,
-        spread: u16,
-        buyers: u32,
-    ) -> Result<Self, Error> {
+    pub(super) async fn prepare(cluster: &Cluster, spread: u16, buyers: u32) -> Result<Self, Error> {
         let cores: Vec<_> = cluster.with_role(Role::Core).map(|it| it.http).collect();
         let sessions = people::signed_in(&cores, buyers as usize).await?;
         let event = CreateRequest {

@@ -56,11 +56,7 @@ pub(super) async fn measure(node: SocketAddr, pid: u32, count: u32) -> Result<Co
 }
 
 /// CPU time per request, less what the node uses without requests, for example to update its read model.
-async fn cost_us(
-    pid: u32,
-    count: u32,
-    requests: impl Future<Output = Result<(), Error>>,
-) -> Result<f64, Error> {
+async fn cost_us(pid: u32, count: u32, requests: impl Future<Output = Result<(), Error>>) -> Result<f64, Error> {
     let (before, started) = (cpu::seconds(pid)?, Instant::now());
     tokio::time::sleep(IDLE_TIME_PER_REQUEST * count).await;
     let idle_share = (cpu::seconds(pid)? - before) / started.elapsed().as_secs_f64();

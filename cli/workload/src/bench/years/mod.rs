@@ -65,11 +65,7 @@ pub struct Options {
     #[arg(long, default_value_t = 5_000, default_value_if("stadiums", "true", "1000"), value_parser = value_parser!(u32).range(10..))]
     events: u32,
     /// Number of events that stay in memory. Older ones are archived.
-    #[arg(
-        long,
-        default_value_t = 200,
-        default_value_if("stadiums", "true", "100")
-    )]
+    #[arg(long, default_value_t = 200, default_value_if("stadiums", "true", "100"))]
     live_events: u32,
     /// Numbered seats of each event.
     #[arg(long, default_value_t = 2_000, default_value_if("stadiums", "true", "70000"), value_parser = value_parser!(u32).range(2..=100_000))]
@@ -170,11 +166,7 @@ async fn measure(cluster: &mut Cluster, size: Size) -> Result<[Measured; 2], Err
     let (mut first, mut orders, mut seconds) = (0, 0, 0.0);
     // Both measured processes start from snapshots: one that starts empty needs less memory for the same state.
     let warm_up = size.live_events.min(size.events / 20);
-    let stages = [
-        (warm_up, false),
-        (size.events / 10, true),
-        (size.events, true),
-    ];
+    let stages = [(warm_up, false), (size.events / 10, true), (size.events, true)];
     for (end, is_measured) in stages {
         cluster.kill_node(0);
         let stage = Stage {

@@ -79,9 +79,7 @@ pub(super) async fn propose(node: &Node, group: u32, command: Bytes) -> Result<B
     loop {
         match client.propose(group, command.clone(), TIMEOUT).await {
             Ok(committed) => return Ok(committed.outcome),
-            Err(ProposeError::Overloaded | ProposeError::Expired)
-                if started.elapsed() < TIMEOUT =>
-            {
+            Err(ProposeError::Overloaded | ProposeError::Expired) if started.elapsed() < TIMEOUT => {
                 tokio::time::sleep(POLL_INTERVAL).await;
             }
             Err(error) => return Err(Error::Failed(format!("group {group}: {error}"))),

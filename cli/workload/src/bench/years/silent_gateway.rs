@@ -6,8 +6,8 @@ use std::sync::Arc;
 use futures::future::BoxFuture;
 use ledger::Timestamp;
 use payments::{
-    Checkout, GatewayAnswer, GatewayTerms, LookUp, Notice, NoticeError, NoticeRequest, PaymentCall,
-    PaymentGateway, PaymentPage, PaymentReading,
+    Checkout, GatewayAnswer, GatewayTerms, LookUp, Notice, NoticeError, NoticeRequest, PaymentCall, PaymentGateway,
+    PaymentPage, PaymentReading,
 };
 
 /// Everything else is left to the configured provider.
@@ -38,11 +38,7 @@ impl PaymentGateway for SilentGateway {
         Box::pin(pending())
     }
 
-    fn read_payment<'a>(
-        &'a self,
-        _: &'a str,
-        _: &'a str,
-    ) -> BoxFuture<'a, Result<PaymentReading, String>> {
+    fn read_payment<'a>(&'a self, _: &'a str, _: &'a str) -> BoxFuture<'a, Result<PaymentReading, String>> {
         Box::pin(pending())
     }
 
@@ -54,11 +50,7 @@ impl PaymentGateway for SilentGateway {
         self.0.read_notices(request)
     }
 
-    fn list<'a>(
-        &'a self,
-        since: Timestamp,
-        after: Option<&'a str>,
-    ) -> BoxFuture<'a, Result<PaymentPage, String>> {
+    fn list<'a>(&'a self, since: Timestamp, after: Option<&'a str>) -> BoxFuture<'a, Result<PaymentPage, String>> {
         self.0.list(since, after)
     }
 

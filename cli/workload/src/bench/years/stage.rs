@@ -187,11 +187,7 @@ impl Generator {
         Ok(Shard {
             id,
             node: &self.node,
-            ledger: self
-                .replicas
-                .ledgers
-                .get(id)
-                .expect("a core node has every shard"),
+            ledger: self.replicas.ledgers.get(id).expect("a core node has every shard"),
         })
     }
 }

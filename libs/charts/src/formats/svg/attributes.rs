@@ -13,10 +13,7 @@ use crate::formats::vocabulary::{ROW, SEAT, has, place};
 const NUMBER: &[&str] = &["number", "num", "no", "nr", "column", "col"];
 
 /// The number of a chair, whose row is put into `context`. `None` if the attributes do not tell both.
-pub(super) fn seat(
-    element: &BytesStart<'_>,
-    context: &mut Context,
-) -> Result<Option<String>, Fault> {
+pub(super) fn seat(element: &BytesStart<'_>, context: &mut Context) -> Result<Option<String>, Fault> {
     let mut found = Found::default();
     for attribute in element.attributes().with_checks(false).flatten() {
         let Some(key) = known_key(attribute.key.as_ref()) else {
@@ -25,24 +22,15 @@ pub(super) fn seat(
         let value = quick_xml::escape::unescape(&attribute.value).unwrap_or_default();
         if value.starts_with('{') {
             let members: BTreeMap<String, Value> = serde_json::from_str(&value).unwrap_or_default();
-            members.iter().for_each(|(key, value)| {
-                found.add(key, value.as_str().unwrap_or(&value.to_string()))
-            });
+            members
+                .iter()
+                .for_each(|(key, value)| found.add(key, value.as_str().unwrap_or(&value.to_string())));
         } else {
             found.add(key, &value);
         }
     }
-    let Found {
-        row,
-        number,
-        column,
-    } = found;
-    let (row, number) = match (
-        row,
-        number
-            .clone()
-            .or(column.filter(|_| !context.row.is_empty())),
-    ) {
+    let Found { row, number, column } = found;
+    let (row, number) = match (row, number.clone().or(column.filter(|_| !context.row.is_empty()))) {
         (_, None) => return Ok(None),
         (Some(row), Some(number)) => (row, number),
         (None, Some(number)) => match place(&number) {
@@ -56,13 +44,8 @@ pub(super) fn seat(
             None => return Ok(None),
         },
     };
-    let is_label = |text: &str| {
-        (1..=5).contains(&text.chars().count()) && text.chars().all(char::is_alphanumeric)
-    };
-    if !is_label(&row)
-        || !is_label(&number)
-        || !number.contains(|letter: char| letter.is_ascii_digit())
-    {
+    let is_label = |text: &str| (1..=5).contains(&text.chars().count()) && text.chars().all(char::is_alphanumeric);
+    if !is_label(&row) || !is_label(&number) || !number.contains(|letter: char| letter.is_ascii_digit()) {
         return Ok(None);
     }
     context.row = row.into();
@@ -72,9 +55,7 @@ pub(super) fn seat(
 /// The name without `data-`, if it can be about a seat.
 fn known_key(key: &str) -> Option<&str> {
     let plain = key.strip_prefix("data-");
-    let is_about = ["seat", "row", "place"]
-        .iter()
-        .any(|word| key.contains(word));
+    let is_about = ["seat", "row", "place"].iter().any(|word| key.contains(word));
     plain.or(is_about.then_some(key))
 }
 

@@ -7,9 +7,7 @@ use crate::{Hall, Places, Point};
 pub(in crate::formats) fn export(hall: &Hall) -> Exported {
     let escaped = |text: &str| quick_xml::escape::escape(text).into_owned();
     let points = |outline: &[Point]| {
-        let points = outline
-            .iter()
-            .map(|point| format!("{},{}", point.x, point.y));
+        let points = outline.iter().map(|point| format!("{},{}", point.x, point.y));
         points.collect::<Vec<_>>().join(" ")
     };
     let colors = [
@@ -23,18 +21,12 @@ pub(in crate::formats) fn export(hall: &Hall) -> Exported {
     );
     for mark in &hall.marks {
         if mark.outline.len() >= 3 && mark.kind != MarkKind::Aisle {
-            text += &format!(
-                "<polygon points=\"{}\" fill=\"#d9dde2\"/>\n",
-                points(&mark.outline)
-            );
+            text += &format!("<polygon points=\"{}\" fill=\"#d9dde2\"/>\n", points(&mark.outline));
         }
         if let Some(label) = &mark.label {
             let count = mark.outline.len().max(1) as i32;
-            let middle =
-                |axis: fn(&Point) -> i32| mark.outline.iter().map(axis).sum::<i32>() / count;
-            let at = mark
-                .at
-                .unwrap_or(Point::new(middle(|p| p.x), middle(|p| p.y)));
+            let middle = |axis: fn(&Point) -> i32| mark.outline.iter().map(axis).sum::<i32>() / count;
+            let at = mark.at.unwrap_or(Point::new(middle(|p| p.x), middle(|p| p.y)));
             text += &format!(
                 "<text x=\"{}\" y=\"{}\" font-size=\"60\">{}</text>\n",
                 at.x,
@@ -47,10 +39,7 @@ pub(in crate::formats) fn export(hall: &Hall) -> Exported {
     for section in &hall.sections {
         let block = hall.block_of(section);
         let Places::Seated { rows, .. } = &section.places else {
-            lost.push(format!(
-                "the standing area {}, which is only drawn",
-                section.name
-            ));
+            lost.push(format!("the standing area {}, which is only drawn", section.name));
             text += &format!(
                 "<polygon points=\"{}\" fill=\"none\" stroke=\"#7e8692\"/>\n",
                 points(&block.outline)
@@ -66,11 +55,7 @@ pub(in crate::formats) fn export(hall: &Hall) -> Exported {
         for row in rows {
             text += &format!("<g data-row=\"{}\">", escaped(&row.label));
             for chair in &row.chairs {
-                let flags: Vec<&str> = chair
-                    .features()
-                    .iter()
-                    .map(|feature| feature.name())
-                    .collect();
+                let flags: Vec<&str> = chair.features().iter().map(|feature| feature.name()).collect();
                 let flags = if flags.is_empty() {
                     String::new()
                 } else {

@@ -19,14 +19,7 @@ impl Matrix {
         let [a, b, c, d, ..] = self.0;
         let [ia, ib, ic, id, ie, if_] = inner.0;
         let (e, f) = self.apply((ie, if_));
-        Self([
-            a * ia + c * ib,
-            b * ia + d * ib,
-            a * ic + c * id,
-            b * ic + d * id,
-            e,
-            f,
-        ])
+        Self([a * ia + c * ib, b * ia + d * ib, a * ic + c * id, b * ic + d * id, e, f])
     }
 
     /// The value of a `transform` attribute, in any of the ways that SVG allows.
@@ -41,12 +34,8 @@ impl Matrix {
                     let (sin, cos) = (libm::sin(angle.to_radians()), libm::cos(angle.to_radians()));
                     Self([cos, sin, -sin, cos, 0.0, 0.0])
                 }
-                TransformListToken::SkewX { angle } => {
-                    Self([1.0, 0.0, libm::tan(angle.to_radians()), 1.0, 0.0, 0.0])
-                }
-                TransformListToken::SkewY { angle } => {
-                    Self([1.0, libm::tan(angle.to_radians()), 0.0, 1.0, 0.0, 0.0])
-                }
+                TransformListToken::SkewX { angle } => Self([1.0, 0.0, libm::tan(angle.to_radians()), 1.0, 0.0, 0.0]),
+                TransformListToken::SkewY { angle } => Self([1.0, libm::tan(angle.to_radians()), 0.0, 1.0, 0.0, 0.0]),
             };
             matrix = matrix.after(next);
         }

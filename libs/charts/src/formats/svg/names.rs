@@ -71,10 +71,7 @@ pub(super) fn find_chairs(parts: &mut Vec<Part>, drawing: &mut Drawing) -> Resul
         .flat_map(|(_, own)| own)
         .for_each(|part| is_chair[*part] = true);
     let equal = equal_shapes(parts, &is_chair);
-    if found.is_empty()
-        && equal > SHAPES_USUAL
-        && parts.iter().all(|part| part.text.trim().is_empty())
-    {
+    if found.is_empty() && equal > SHAPES_USUAL && parts.iter().all(|part| part.text.trim().is_empty()) {
         return Err(Fault::new(Cause::ShapesWithoutText { count: equal }));
     }
     if found.is_empty() {
@@ -89,10 +86,7 @@ pub(super) fn find_chairs(parts: &mut Vec<Part>, drawing: &mut Drawing) -> Resul
     if equal > 0 {
         drawing.notes.push(Cause::ShapesSkipped { count: equal });
     }
-    let areas: Vec<Rc<str>> = found
-        .iter()
-        .map(|(_, own)| parts[own[0]].area.clone())
-        .collect();
+    let areas: Vec<Rc<str>> = found.iter().map(|(_, own)| parts[own[0]].area.clone()).collect();
     let mut chairs: Vec<Placed> = found.into_iter().map(|(chair, _)| chair).collect();
     divide_by_groups(&mut chairs, &areas);
     for chair in chairs {
@@ -113,10 +107,7 @@ pub(super) fn find_chairs(parts: &mut Vec<Part>, drawing: &mut Drawing) -> Resul
 fn equal_shapes(parts: &[Part], is_chair: &[bool]) -> usize {
     let size = |part: &Part| {
         let frame = part.frame();
-        let is_shape = part.text.is_empty()
-            && part.corners.len() > 2
-            && frame.width() > 0.0
-            && frame.height() > 0.0;
+        let is_shape = part.text.is_empty() && part.corners.len() > 2 && frame.width() > 0.0 && frame.height() > 0.0;
         // Steps of a sixth.
         let step = |length: f64| (length.ln() * 6.0).round() as i64;
         is_shape.then(|| (step(frame.width()), step(frame.height())))
@@ -167,17 +158,9 @@ fn by_names(parts: &[Part]) -> Found {
     let most = alike.values().max().copied().unwrap_or_default();
     named.retain(|(_, own)| alike[&shape(own)] * 20 >= most);
     let placed = named.into_iter().filter_map(|(name, own)| {
-        let shapes = own
-            .iter()
-            .map(|part| &parts[*part])
-            .filter(|part| part.text.is_empty());
+        let shapes = own.iter().map(|part| &parts[*part]).filter(|part| part.text.is_empty());
         let drawn = Frame::round(shapes.flat_map(|part| part.corners.iter().copied()));
-        let all = || {
-            Frame::round(
-                own.iter()
-                    .flat_map(|part| parts[*part].corners.iter().copied()),
-            )
-        };
+        let all = || Frame::round(own.iter().flat_map(|part| parts[*part].corners.iter().copied()));
         let frame = if drawn.width() >= 0.0 { drawn } else { all() };
         (frame.width() >= 0.0).then(|| {
             let chair = Placed {
@@ -223,9 +206,7 @@ fn seat_name(name: &str) -> Option<SeatName> {
         .split([' ', '-', '_', '.', ':', ',', '/', '|'])
         .filter(|part| !part.is_empty())
     {
-        let end = part
-            .find(|letter: char| letter.is_ascii_digit())
-            .unwrap_or(part.len());
+        let end = part.find(|letter: char| letter.is_ascii_digit()).unwrap_or(part.len());
         let (word, rest) = part.split_at(end);
         let plain = words(word).concat();
         let is_seat = has(SEAT, &plain) || plain == "seats";
@@ -241,34 +222,26 @@ fn seat_name(name: &str) -> Option<SeatName> {
     let with = |block: &[String], row: &str, number: &str| {
         let (row, number) = (label(row).into_owned(), without_zeros(number).to_owned());
         let is_label = |text: &str| (1..=4).contains(&text.chars().count());
-        (is_label(&row)
-            && is_label(&number)
-            && number.starts_with(|letter: char| letter.is_ascii_digit()))
-        .then(|| SeatName {
-            block: if block.is_empty() {
-                DEFAULT_BLOCK.to_owned()
-            } else {
-                block.join(" ")
-            },
-            row,
-            number,
-            is_sure,
+        (is_label(&row) && is_label(&number) && number.starts_with(|letter: char| letter.is_ascii_digit())).then(|| {
+            SeatName {
+                block: if block.is_empty() {
+                    DEFAULT_BLOCK.to_owned()
+                } else {
+                    block.join(" ")
+                },
+                row,
+                number,
+                is_sure,
+            }
         })
     };
     match parts.as_slice() {
-        [block @ .., row, number] if number.bytes().all(|byte| byte.is_ascii_digit()) => {
-            with(block, row, number)
-        }
+        [block @ .., row, number] if number.bytes().all(|byte| byte.is_ascii_digit()) => with(block, row, number),
         [block @ .., both] => {
             let lower = both.to_lowercase();
-            let rows_and_seats = lower
-                .strip_prefix('r')
-                .and_then(|rest| rest.split_once('s'));
-            let are_digits =
-                |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-            if let Some((row, number)) =
-                rows_and_seats.filter(|(row, number)| are_digits(row) && are_digits(number))
-            {
+            let rows_and_seats = lower.strip_prefix('r').and_then(|rest| rest.split_once('s'));
+            let are_digits = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
+            if let Some((row, number)) = rows_and_seats.filter(|(row, number)| are_digits(row) && are_digits(number)) {
                 return with(block, row, number);
             }
             let Place { row, number, .. } = place(both)?;
@@ -295,8 +268,7 @@ fn by_words(name: &str) -> Option<SeatName> {
     }
     let after = |list: &[&str]| {
         let word = runs.windows(2).position(|pair| {
-            pair[1].starts_with(|letter: char| letter.is_ascii_digit())
-                && has(list, &words(pair[0]).concat())
+            pair[1].starts_with(|letter: char| letter.is_ascii_digit()) && has(list, &words(pair[0]).concat())
         })?;
         Some((word, runs[word + 1]))
     };
@@ -344,9 +316,9 @@ fn shape_of(name: &str) -> String {
 /// Whether a drawing program has made up the name.
 pub(super) fn is_invented(name: &str) -> bool {
     let words = words(name);
-    let first = words.first().map_or("", |word| {
-        word.trim_end_matches(|letter: char| letter.is_ascii_digit())
-    });
+    let first = words
+        .first()
+        .map_or("", |word| word.trim_end_matches(|letter: char| letter.is_ascii_digit()));
     has(INVENTED, first)
         && words
             .iter()
@@ -363,9 +335,8 @@ pub(super) fn area_name(name: &str) -> Option<String> {
     for part in name.split_whitespace() {
         let word = words(part).concat();
         let plain = word.trim_end_matches(|letter: char| letter.is_ascii_digit());
-        let is_of_seats = has(ROW, plain)
-            || has(SEAT, plain)
-            || matches!(plain, "seats" | "rows" | "places" | "chairs");
+        let is_of_seats =
+            has(ROW, plain) || has(SEAT, plain) || matches!(plain, "seats" | "rows" | "places" | "chairs");
         if !(is_of_seats || is_number && plain.is_empty()) {
             kept.push(part);
         }
@@ -384,9 +355,7 @@ fn unescaped(name: &str) -> String {
         let code = rest[start + 2..].split_once('_');
         let letter = code
             .filter(|(code, _)| code.len() <= 5)
-            .and_then(|(code, after)| {
-                Some((char::from_u32(u32::from_str_radix(code, 16).ok()?)?, after))
-            });
+            .and_then(|(code, after)| Some((char::from_u32(u32::from_str_radix(code, 16).ok()?)?, after)));
         match letter {
             Some((letter, after)) => {
                 text += &rest[..start];
@@ -400,13 +369,9 @@ fn unescaped(name: &str) -> String {
         }
     }
     text += rest;
-    let repeated = text
-        .strip_suffix('_')
-        .and_then(|start| start.rsplit_once('_'));
+    let repeated = text.strip_suffix('_').and_then(|start| start.rsplit_once('_'));
     match repeated {
-        Some((start, count))
-            if !count.is_empty() && count.bytes().all(|byte| byte.is_ascii_digit()) =>
-        {
+        Some((start, count)) if !count.is_empty() && count.bytes().all(|byte| byte.is_ascii_digit()) => {
             start.to_owned()
         }
         _ => text,
@@ -459,9 +424,7 @@ fn by_texts(parts: &[Part]) -> Result<Found, Fault> {
         }
         // Labels stand at one end of a row or at both.
         let ((x, y), height) = (chair.at, parts[own[0]].frame().height());
-        let same_line = beside
-            .iter()
-            .filter(|(_, label)| (label.1 - y).abs() <= height * 0.8);
+        let same_line = beside.iter().filter(|(_, label)| (label.1 - y).abs() <= height * 0.8);
         let nearest = same_line.min_by(|a, b| (a.1.0 - x).abs().total_cmp(&(b.1.0 - x).abs()));
         let Some((row, _)) = nearest else {
             let number = chair.number.clone();
@@ -484,9 +447,7 @@ impl Shapes {
             .iter()
             .filter(|part| part.text.is_empty() && part.corners.len() > 2)
             .map(|part| part.frame().width().max(part.frame().height()));
-        let mut sizes: Vec<f64> = sizes
-            .filter(|size| size.is_finite() && *size > 0.0)
-            .collect();
+        let mut sizes: Vec<f64> = sizes.filter(|size| size.is_finite() && *size > 0.0).collect();
         sizes.sort_by(f64::total_cmp);
         // Most shapes of a hall plan are chairs.
         let side = 2.0 * sizes.get(sizes.len() / 2).copied().unwrap_or(1.0);
@@ -496,10 +457,7 @@ impl Shapes {
         };
         for (number, part) in parts.iter().enumerate() {
             let frame = part.frame();
-            if part.text.is_empty()
-                && part.corners.len() > 2
-                && frame.width().max(frame.height()) <= side
-            {
+            if part.text.is_empty() && part.corners.len() > 2 && frame.width().max(frame.height()) <= side {
                 shapes
                     .squares
                     .entry(shapes.square(frame.middle()))
@@ -511,21 +469,14 @@ impl Shapes {
     }
 
     fn square(&self, (x, y): (f64, f64)) -> (i64, i64) {
-        (
-            (x / self.side).floor() as i64,
-            (y / self.side).floor() as i64,
-        )
+        ((x / self.side).floor() as i64, (y / self.side).floor() as i64)
     }
 
     /// The shape round a point; one of the same group first.
     fn round(&self, parts: &[Part], group: usize, at: (f64, f64)) -> Option<usize> {
         let (column, row) = self.square(at);
-        let near = (column - 1..=column + 1)
-            .flat_map(|column| (row - 1..=row + 1).map(move |row| (column, row)));
-        let shapes = near
-            .filter_map(|square| self.squares.get(&square))
-            .flatten()
-            .copied();
+        let near = (column - 1..=column + 1).flat_map(|column| (row - 1..=row + 1).map(move |row| (column, row)));
+        let shapes = near.filter_map(|square| self.squares.get(&square)).flatten().copied();
         let round = shapes.filter(|shape| parts[*shape].frame().contains(at));
         round.min_by_key(|shape| (parts[*shape].group != group, *shape))
     }
@@ -555,8 +506,7 @@ mod tests {
             ("Stage", None),
             ("", None),
         ] {
-            let read =
-                seat_name(name).map(|name| format!("{}/{}/{}", name.block, name.row, name.number));
+            let read = seat_name(name).map(|name| format!("{}/{}/{}", name.block, name.row, name.number));
             assert_eq!(read.as_deref(), expected, "{name}");
         }
     }

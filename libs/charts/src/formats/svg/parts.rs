@@ -111,16 +111,8 @@ pub(super) fn read_parts(xml: &str) -> Result<Parts, Faults> {
     let mut drawn = Drawn::default();
     loop {
         let at = reader.buffer_position() as usize;
-        let line = || {
-            xml.as_bytes()[..at]
-                .iter()
-                .filter(|byte| **byte == b'\n')
-                .count() as u64
-                + 1
-        };
-        let outer = contexts
-            .last()
-            .ok_or_else(|| Fault::new(Cause::SvgClosedTwice))?;
+        let line = || xml.as_bytes()[..at].iter().filter(|byte| **byte == b'\n').count() as u64 + 1;
+        let outer = contexts.last().ok_or_else(|| Fault::new(Cause::SvgClosedTwice))?;
         match reader.read_event().map_err(invalid)? {
             Event::Start(element) => {
                 let context = drawn.enter(&element, outer, contexts.len(), &line)?;
@@ -166,9 +158,9 @@ pub(super) fn read_parts(xml: &str) -> Result<Parts, Faults> {
 pub(super) fn divide_by_groups(chairs: &mut [Placed], areas: &[Rc<str>]) {
     let are_unique = |chairs: &[Placed]| {
         let mut known = HashSet::with_capacity(chairs.len());
-        chairs.iter().all(|chair| {
-            known.insert((chair.block.clone(), chair.row.clone(), chair.number.clone()))
-        })
+        chairs
+            .iter()
+            .all(|chair| known.insert((chair.block.clone(), chair.row.clone(), chair.number.clone())))
     };
     if are_unique(chairs) {
         return;
@@ -198,21 +190,11 @@ pub(super) fn attribute(element: &BytesStart<'_>, name: &str) -> Result<Option<S
 fn is_hidden(element: &BytesStart<'_>) -> Result<bool, Fault> {
     if matches!(
         element.local_name().as_ref(),
-        "defs"
-            | "symbol"
-            | "clipPath"
-            | "mask"
-            | "marker"
-            | "pattern"
-            | "metadata"
-            | "style"
-            | "script"
+        "defs" | "symbol" | "clipPath" | "mask" | "marker" | "pattern" | "metadata" | "style" | "script"
     ) {
         return Ok(true);
     }
-    let style = attribute(element, "style")?
-        .unwrap_or_default()
-        .replace(' ', "");
+    let style = attribute(element, "style")?.unwrap_or_default().replace(' ', "");
     Ok(style.contains("display:none") || attribute(element, "display")?.as_deref() == Some("none"))
 }
 
@@ -243,11 +225,7 @@ impl Drawn {
         for (name, field, value) in [
             ("data-block", TextField::DataBlock, &mut context.block),
             ("data-row", TextField::DataRow, &mut context.row),
-            (
-                "data-category",
-                TextField::DataCategory,
-                &mut context.category,
-            ),
+            ("data-category", TextField::DataCategory, &mut context.category),
             ("data-flags", TextField::DataFlags, &mut context.flags),
         ] {
             if let Some(given) = attribute(element, name)? {
@@ -266,19 +244,10 @@ impl Drawn {
             None => attributes::seat(element, &mut context)?,
         };
         if let Some(number) = number {
-            return self.chair(
-                &number,
-                placed(corners()?, context.matrix),
-                context,
-                outer,
-                depth,
-                line,
-            );
+            return self.chair(&number, placed(corners()?, context.matrix), context, outer, depth, line);
         }
         for name in ["id", "data-name", "inkscape:label"] {
-            if let Some(given) =
-                attribute(element, name)?.filter(|name| !name.is_empty() && !is_invented(name))
-            {
+            if let Some(given) = attribute(element, name)?.filter(|name| !name.is_empty() && !is_invented(name)) {
                 if let Some(area) = area_name(&given).filter(|_| context.is_group) {
                     context.area = area.into();
                 }
@@ -298,9 +267,7 @@ impl Drawn {
                 let known = open
                     .frame
                     .map(|frame| [(frame.left, frame.top), (frame.right, frame.bottom)]);
-                open.frame = Some(Frame::round(
-                    corners.into_iter().chain(known.into_iter().flatten()),
-                ));
+                open.frame = Some(Frame::round(corners.into_iter().chain(known.into_iter().flatten())));
             }
             return Ok(context);
         }
@@ -332,12 +299,7 @@ impl Drawn {
         line: &impl Fn() -> u64,
     ) -> Result<Context, Fault> {
         let number = label(number).into_owned();
-        let here = |fault: Fault| {
-            fault
-                .in_block(&context.block)
-                .in_row(&context.row)
-                .at_seat(&number)
-        };
+        let here = |fault: Fault| fault.in_block(&context.block).in_row(&context.row).at_seat(&number);
         let is_moved = context.matrix.0 != outer.matrix.0;
         let at = if !corners.is_empty() {
             Frame::round(corners.into_iter()).middle()
@@ -390,10 +352,7 @@ impl Drawn {
         }
         if !chair.at.0.is_finite() {
             let fault = Fault::new(Cause::ShapeUnsupported);
-            return Err(fault
-                .in_block(&chair.block)
-                .in_row(&chair.row)
-                .at_seat(&chair.number));
+            return Err(fault.in_block(&chair.block).in_row(&chair.row).at_seat(&chair.number));
         }
         Ok(())
     }
@@ -408,11 +367,7 @@ fn say(text: &str, contexts: &mut [Context], drawn: &mut Drawn) {
         return;
     };
     if context.is_text {
-        if let Some(part) = drawn
-            .parts
-            .last_mut()
-            .filter(|part| part.text.len() < TEXT_BYTES_MAX)
-        {
+        if let Some(part) = drawn.parts.last_mut().filter(|part| part.text.len() < TEXT_BYTES_MAX) {
             part.text.push_str(text);
         }
         return;

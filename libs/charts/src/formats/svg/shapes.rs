@@ -31,9 +31,7 @@ pub(super) fn corners(element: &BytesStart<'_>) -> Result<Vec<(f64, f64)>, Fault
     let name = element.local_name();
     let text = |name: &str| Ok::<_, Fault>(attribute(element, name)?.unwrap_or_default());
     Ok(match name.as_ref() {
-        "polygon" | "polyline" => PointsParser::from(&*text("points")?)
-            .take(POINTS_MAX)
-            .collect(),
+        "polygon" | "polyline" => PointsParser::from(&*text("points")?).take(POINTS_MAX).collect(),
         "path" => path(&text("d")?),
         "line" => vec![
             (length("x1")?.unwrap_or(0.0), length("y1")?.unwrap_or(0.0)),
@@ -58,12 +56,7 @@ pub(super) fn corners(element: &BytesStart<'_>) -> Result<Vec<(f64, f64)>, Fault
                 length("height")?.unwrap_or(0.0) / 2.0,
             );
             if x.or(y).is_some() || width > 0.0 {
-                around(
-                    x.unwrap_or(0.0) + width,
-                    y.unwrap_or(0.0) + height,
-                    width,
-                    height,
-                )
+                around(x.unwrap_or(0.0) + width, y.unwrap_or(0.0) + height, width, height)
             } else {
                 Vec::new()
             }
@@ -73,22 +66,10 @@ pub(super) fn corners(element: &BytesStart<'_>) -> Result<Vec<(f64, f64)>, Fault
 
 fn path(d: &str) -> Vec<(f64, f64)> {
     let mut points = Vec::new();
-    for segment in SimplifyingPathParser::from(d)
-        .map_while(Result::ok)
-        .take(POINTS_MAX)
-    {
+    for segment in SimplifyingPathParser::from(d).map_while(Result::ok).take(POINTS_MAX) {
         match segment {
-            SimplePathSegment::MoveTo { x, y } | SimplePathSegment::LineTo { x, y } => {
-                points.push((x, y))
-            }
-            SimplePathSegment::CurveTo {
-                x1,
-                y1,
-                x2,
-                y2,
-                x,
-                y,
-            } => points.extend([(x1, y1), (x2, y2), (x, y)]),
+            SimplePathSegment::MoveTo { x, y } | SimplePathSegment::LineTo { x, y } => points.push((x, y)),
+            SimplePathSegment::CurveTo { x1, y1, x2, y2, x, y } => points.extend([(x1, y1), (x2, y2), (x, y)]),
             SimplePathSegment::Quadratic { x1, y1, x, y } => points.extend([(x1, y1), (x, y)]),
             SimplePathSegment::ClosePath => {}
         }
@@ -128,10 +109,7 @@ pub(super) fn length(element: &BytesStart<'_>, name: &str) -> Result<Option<f64>
 }
 
 pub(super) fn placed(corners: Vec<(f64, f64)>, matrix: Matrix) -> Vec<(f64, f64)> {
-    corners
-        .into_iter()
-        .map(|corner| matrix.apply(corner))
-        .collect()
+    corners.into_iter().map(|corner| matrix.apply(corner)).collect()
 }
 
 /// What is drawn beside the chairs: larger shapes, and texts that are no labels of rows or chairs.
@@ -142,33 +120,19 @@ pub(super) fn beside_chairs(parts: Vec<Part>, chairs: &[Placed]) -> Vec<Shape> {
         let frame = part.frame();
         let label = clean(&part.text).into_owned();
         let (width, height) = (frame.width(), frame.height());
-        let is_word = label
-            .chars()
-            .filter(|letter| letter.is_alphabetic())
-            .count()
-            > 2;
-        if !is_word
-            && (!label.is_empty() || width.min(height) < 1.2 * usual || part.corners.len() < 3)
-        {
+        let is_word = label.chars().filter(|letter| letter.is_alphabetic()).count() > 2;
+        if !is_word && (!label.is_empty() || width.min(height) < 1.2 * usual || part.corners.len() < 3) {
             continue;
         }
         let shape = Shape {
             at: frame.middle(),
-            outline: if label.is_empty() {
-                part.corners
-            } else {
-                Vec::new()
-            },
+            outline: if label.is_empty() { part.corners } else { Vec::new() },
             label: is_word.then_some(label),
         };
         shapes.push((if is_word { f64::MAX } else { width * height }, shape));
     }
     shapes.sort_by(|a, b| b.0.total_cmp(&a.0));
-    shapes
-        .into_iter()
-        .take(SHAPES_MAX)
-        .map(|(_, shape)| shape)
-        .collect()
+    shapes.into_iter().take(SHAPES_MAX).map(|(_, shape)| shape).collect()
 }
 
 impl Part {

@@ -14,8 +14,8 @@ use crate::formats::vocabulary::{Place, ROW, SEAT, place, without_word};
 use crate::{Cause, CellType, Fault};
 
 const MONTHS: [&str; 17] = [
-    "jan", "feb", "mar", "mrz", "apr", "mai", "may", "jun", "jul", "aug", "sep", "sept", "okt",
-    "oct", "nov", "dez", "dec",
+    "jan", "feb", "mar", "mrz", "apr", "mai", "may", "jun", "jul", "aug", "sep", "sept", "okt", "oct", "nov", "dez",
+    "dec",
 ];
 
 /// The chair of the line above, from which empty cells have their value.
@@ -43,8 +43,7 @@ pub(super) fn chair(
         without_apostrophe(cell.trim())
     };
     let last = above.chair.as_ref();
-    let is_filled =
-        |field: Field| last.is_some() && columns.has(field) && clean(get(field)).is_empty();
+    let is_filled = |field: Field| last.is_some() && columns.has(field) && clean(get(field)).is_empty();
 
     let block = match (clean(get(Field::Block)), last) {
         (_, Some(last)) if is_filled(Field::Block) => last.block.clone(),
@@ -64,16 +63,10 @@ pub(super) fn chair(
     }
     for cell in [&*number, &*row, &*block, get(Field::Category)] {
         if is_placeholder(cell) {
-            return Err(fail(Cause::Placeholder {
-                text: cell.to_owned(),
-            }));
+            return Err(fail(Cause::Placeholder { text: cell.to_owned() }));
         }
     }
-    if let Some(extra) = cells
-        .iter()
-        .skip(columns.width)
-        .find(|cell| !cell.trim().is_empty())
-    {
+    if let Some(extra) = cells.iter().skip(columns.width).find(|cell| !cell.trim().is_empty()) {
         return Err(fail(Cause::ExtraCell {
             text: (*extra).to_owned(),
         }));
@@ -91,10 +84,7 @@ pub(super) fn chair(
     } = found.map_err(fail)?;
     let in_label = named.filter(|block| !block.is_empty() && !columns.has(Field::Block));
     let seat = without_word(&seat, SEAT).to_owned();
-    if seat.chars().all(char::is_alphabetic)
-        && seat.len() > 2
-        && Columns::named(cells, true)?.is_some()
-    {
+    if seat.chars().all(char::is_alphabetic) && seat.len() > 2 && Columns::named(cells, true)?.is_some() {
         return Err(fail(Cause::HeaderRepeated));
     }
     for label in [&*row_label, &*seat] {
@@ -198,16 +188,7 @@ fn seat_of_label(label: &str) -> Result<Named, Cause> {
 
 /// What programs write for a missing value, or for one that they could not calculate.
 fn is_placeholder(text: &str) -> bool {
-    const WORDS: [&str; 8] = [
-        "nan",
-        "n/a",
-        "null",
-        "none",
-        "inf",
-        "-inf",
-        "infinity",
-        "undefined",
-    ];
+    const WORDS: [&str; 8] = ["nan", "n/a", "null", "none", "inf", "-inf", "infinity", "undefined"];
     let is_sign = !text.is_empty() && !text.contains(char::is_alphanumeric);
     let is_error = text.starts_with('#') && text.ends_with(['!', '?', 'A']);
     is_sign || is_error || WORDS.iter().any(|word| text.eq_ignore_ascii_case(word))
@@ -224,11 +205,9 @@ fn changed_by_a_spreadsheet(label: &str) -> Option<CellType> {
         return Some(CellType::Number);
     }
     let parts = words(label);
-    let has_month = parts.iter().any(|part| MONTHS.contains(&&**part))
-        && parts.iter().any(|part| is_short(part));
+    let has_month = parts.iter().any(|part| MONTHS.contains(&&**part)) && parts.iter().any(|part| is_short(part));
     let is_year = |part: &String| part.len() == 4 && is_short(part);
-    let is_date =
-        parts.len() == 3 && parts.iter().all(|part| is_short(part)) && parts.iter().any(is_year);
+    let is_date = parts.len() == 3 && parts.iter().all(|part| is_short(part)) && parts.iter().any(is_year);
     (has_month || is_date).then_some(CellType::Date)
 }
 
@@ -243,13 +222,8 @@ pub(super) struct Positions {
 
 impl Positions {
     fn read(&mut self, name: &str, text: &str) -> Result<f64, Fault> {
-        let plain: String = clean(text)
-            .chars()
-            .filter(|letter| !letter.is_whitespace())
-            .collect();
-        let plain = plain
-            .trim_end_matches(char::is_alphabetic)
-            .replace('\u{2212}', "-");
+        let plain: String = clean(text).chars().filter(|letter| !letter.is_whitespace()).collect();
+        let plain = plain.trim_end_matches(char::is_alphabetic).replace('\u{2212}', "-");
         let signs = || plain.match_indices(['.', ',']);
         let last = signs().next_back().map(|(at, _)| at);
         let number: String = match last {
@@ -294,9 +268,7 @@ impl Positions {
     /// # Errors
     /// Whole numbers stand beside others that may be thousands.
     pub(super) fn check(self) -> Result<(), Fault> {
-        self.ambiguous
-            .filter(|_| self.has_hundreds)
-            .map_or(Ok(()), Err)
+        self.ambiguous.filter(|_| self.has_hundreds).map_or(Ok(()), Err)
     }
 }
 
@@ -306,14 +278,7 @@ mod tests {
 
     #[test]
     fn labels_that_a_spreadsheet_has_changed_are_recognised() {
-        for label in [
-            "02. Jan",
-            "2-Jan",
-            "Jan 02",
-            "02.01.2026",
-            "2026-01-02",
-            "1.00E+01",
-        ] {
+        for label in ["02. Jan", "2-Jan", "Jan 02", "02.01.2026", "2026-01-02", "1.00E+01"] {
             assert!(changed_by_a_spreadsheet(label).is_some(), "{label}");
         }
         for label in ["12", "A", "E1", "1E", "Box 1", "A-1", "1-2", "Mar", "12a"] {
@@ -336,13 +301,7 @@ mod tests {
             assert_eq!(Positions::default().read("x", text), Ok(expected), "{text}");
         }
         let mut both = Positions::default();
-        assert_eq!(
-            (both.read("x", "950"), both.read("x", "1.050")),
-            (Ok(950.0), Ok(1.05))
-        );
-        assert!(
-            both.check()
-                .is_err_and(|fault| fault.detail.contains("1.050"))
-        );
+        assert_eq!((both.read("x", "950"), both.read("x", "1.050")), (Ok(950.0), Ok(1.05)));
+        assert!(both.check().is_err_and(|fault| fault.detail.contains("1.050")));
     }
 }

@@ -3,9 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::formats::labels::words;
-use crate::formats::vocabulary::{
-    BLOCK, CATEGORY, COUNT, NOTE, PRICE, ROW, SEAT, TOTAL, column_words, has,
-};
+use crate::formats::vocabulary::{BLOCK, CATEGORY, COUNT, NOTE, PRICE, ROW, SEAT, TOTAL, column_words, has};
 use crate::{Cause, Fault};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,10 +57,7 @@ pub(super) struct Columns {
 
 impl Columns {
     pub(super) fn at(&self, field: Field) -> Option<usize> {
-        self.at
-            .iter()
-            .find(|(known, _)| *known == field)
-            .map(|(_, at)| *at)
+        self.at.iter().find(|(known, _)| *known == field).map(|(_, at)| *at)
     }
 
     /// The columns that are read.
@@ -82,9 +77,8 @@ impl Columns {
         let mut rated: Vec<(u8, usize, Field)> = Vec::new();
         for (at, cell) in cells.iter().enumerate() {
             for (rating, field) in meanings(cell) {
-                let is_twice = |(other, _, known): &(u8, usize, Field)| {
-                    rating == OWN && *other == OWN && *known == field
-                };
+                let is_twice =
+                    |(other, _, known): &(u8, usize, Field)| rating == OWN && *other == OWN && *known == field;
                 if rated.iter().any(is_twice) {
                     return Err(Fault::new(Cause::ColumnRepeated {
                         name: cell.trim().to_owned(),
@@ -108,11 +102,9 @@ impl Columns {
         if seats.is_none() || needs_row && !columns.has(Field::Row) {
             return Ok(None);
         }
-        columns.may_count = seats
-            .is_some_and(|at| matches!(words(cells[at]).as_slice(), [word] if is_plural(word)));
-        let is_ignored = |(at, cell): &(usize, &&str)| {
-            !cell.trim().is_empty() && columns.at.iter().all(|(_, taken)| taken != at)
-        };
+        columns.may_count = seats.is_some_and(|at| matches!(words(cells[at]).as_slice(), [word] if is_plural(word)));
+        let is_ignored =
+            |(at, cell): &(usize, &&str)| !cell.trim().is_empty() && columns.at.iter().all(|(_, taken)| taken != at);
         columns.ignored = cells
             .iter()
             .enumerate()
@@ -135,12 +127,9 @@ impl Columns {
             })
             .max()?;
         let column = |at: usize| lines.iter().filter_map(move |cells| cells.get(at));
-        let is_whole = |at: usize| {
-            column(at)
-                .all(|cell| !cell.is_empty() && cell.bytes().all(|byte| byte.is_ascii_digit()))
-        };
-        let is_number =
-            |at: usize| column(at).all(|cell| cell.replace(',', ".").parse::<f64>().is_ok());
+        let is_whole =
+            |at: usize| column(at).all(|cell| !cell.is_empty() && cell.bytes().all(|byte| byte.is_ascii_digit()));
+        let is_number = |at: usize| column(at).all(|cell| cell.replace(',', ".").parse::<f64>().is_ok());
         let has_few = |at: usize| column(at).collect::<BTreeSet<_>>().len() <= CATEGORIES_USUAL;
         let fields: &[Field] = match width {
             2 if is_whole(1) => &[Row, Number],
@@ -225,10 +214,8 @@ fn meanings(name: &str) -> Vec<(u8, Field)> {
             found.push((rating, field));
         }
     }
-    let is = |word: &str| {
-        words.first().is_some_and(|first| first == word)
-            || words.last().is_some_and(|last| last == word)
-    };
+    let is =
+        |word: &str| words.first().is_some_and(|first| first == word) || words.last().is_some_and(|last| last == word);
     match words.as_slice() {
         _ if !found.is_empty() => {}
         [word] if is_plural(word) => found.push((WORD, Field::Number)),
@@ -237,12 +224,7 @@ fn meanings(name: &str) -> Vec<(u8, Field)> {
         [word] if matches!(&**word, "rang" | "table" | "tisch" | "mesa") => {
             found.extend([(WEAK, Field::Row), (WEAK, Field::Block)])
         }
-        [word]
-            if matches!(
-                &**word,
-                "no" | "nr" | "num" | "numero" | "nummer" | "label" | "номер"
-            ) =>
-        {
+        [word] if matches!(&**word, "no" | "nr" | "num" | "numero" | "nummer" | "label" | "номер") => {
             found.push((WEAK, Field::Number))
         }
         _ if is("x") || is("posx") || is("left") => found.push((PART, Field::X)),
@@ -273,24 +255,15 @@ mod tests {
         for (header, expected) in [
             ("row,number", "row, number"),
             ("ROW , Number", "row, number"),
-            (
-                "Sektor,Reihe,Platz,Preiskategorie",
-                "block, row, number, category",
-            ),
+            ("Sektor,Reihe,Platz,Preiskategorie", "block, row, number, category"),
             ("Section,Row,Seat No.,Price", "block, row, number, category"),
             ("No.,Row,Seat", "row, number"),
             ("Rang,Reihe,Platz", "block, row, number"),
             ("Rang,Siège", "row, number"),
-            (
-                "Row number,Seat number,Seat category",
-                "row, number, category",
-            ),
+            ("Row number,Seat number,Seat category", "row, number, category"),
             ("Ряд,Место", "row, number"),
             ("Row,Number of seats", "row, count"),
-            (
-                "Section,Level,Row,Seats_Per_Row,Total_Seats",
-                "block, row, count",
-            ),
+            ("Section,Level,Row,Seats_Per_Row,Total_Seats", "block, row, count"),
             ("seat_id,seat_row,seat_number,status", "row, number"),
             ("numberSeat,rowSeat,typeSeat", "number, row, category"),
             (

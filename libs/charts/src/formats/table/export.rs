@@ -42,12 +42,8 @@ impl Hall {
     /// The chairs for people who edit them in a spreadsheet.
     pub fn table(&self) -> Table {
         let line = |(section, row, chair): (&Section, &str, &Chair)| {
-            let [block, category, flags, note] =
-                texts(self, section, chair).map(|text| Cell::from(text.into_owned()));
-            let (x, y) = (
-                Cell::Whole(chair.at.x.into()),
-                Cell::Whole(chair.at.y.into()),
-            );
+            let [block, category, flags, note] = texts(self, section, chair).map(|text| Cell::from(text.into_owned()));
+            let (x, y) = (Cell::Whole(chair.at.x.into()), Cell::Whole(chair.at.y.into()));
             vec![
                 block,
                 Cell::from(row),
@@ -73,31 +69,18 @@ fn chairs(hall: &Hall) -> impl Iterator<Item = (&Section, &str, &Chair)> {
             Places::Seated { rows, .. } => rows.as_slice(),
             Places::Standing { .. } => &[],
         };
-        rows.iter().flat_map(move |row| {
-            row.chairs
-                .iter()
-                .map(move |chair| (section, &*row.label, chair))
-        })
+        rows.iter()
+            .flat_map(move |row| row.chairs.iter().map(move |chair| (section, &*row.label, chair)))
     })
 }
 
 /// Block, category, features and note.
 fn texts<'a>(hall: &'a Hall, section: &Section, chair: &'a Chair) -> [Cow<'a, str>; 4] {
-    let flags: Vec<&str> = chair
-        .features()
-        .iter()
-        .map(|feature| feature.name())
-        .collect();
-    let note = chair
-        .special
-        .as_ref()
-        .and_then(|special| special.note.as_deref());
+    let flags: Vec<&str> = chair.features().iter().map(|feature| feature.name()).collect();
+    let note = chair.special.as_ref().and_then(|special| special.note.as_deref());
     [
         hall.block_of(section).name.as_str().into(),
-        hall.categories[usize::from(section.category)]
-            .name
-            .as_str()
-            .into(),
+        hall.categories[usize::from(section.category)].name.as_str().into(),
         flags.join(" ").into(),
         note.unwrap_or_default().into(),
     ]

@@ -51,10 +51,7 @@ pub(super) fn read(sheet: &Sheet) -> Result<Drawing, Faults> {
         lines.columns = Columns::guessed(&first).ok_or_else(|| Fault::new(Cause::HeaderMissing))?;
         let columns = lines.columns.names();
         lines.drawing.notes.push(Cause::ColumnsGuessed { columns });
-        sheet
-            .rows()
-            .skip_while(is_title)
-            .try_for_each(|row| lines.add(row))?;
+        sheet.rows().skip_while(is_title).try_for_each(|row| lines.add(row))?;
     }
     lines.finish()
 }
@@ -152,15 +149,9 @@ impl Lines {
                 count: self.above.filled,
             });
         }
-        let names: HashSet<&str> = drawing
-            .chairs
-            .iter()
-            .map(|chair| &*chair.category)
-            .collect();
+        let names: HashSet<&str> = drawing.chairs.iter().map(|chair| &*chair.category).collect();
         if columns.has_prices && names.len() > CATEGORIES_MAX {
-            drawing
-                .notes
-                .push(Cause::PricesSkipped { count: names.len() });
+            drawing.notes.push(Cause::PricesSkipped { count: names.len() });
             drawing
                 .chairs
                 .iter_mut()
@@ -185,13 +176,7 @@ fn is_remark(cells: &[&str], columns: &Columns) -> bool {
     let first = cells.first().map_or("", |cell| cell.trim());
     let is_alone = columns.width > 1 && cells.iter().skip(1).all(|cell| cell.trim().is_empty());
     let is_seat = columns.at(Field::Number) == Some(0);
-    is_alone
-        && !is_seat
-        && first
-            .chars()
-            .filter(|letter| letter.is_alphabetic())
-            .count()
-            > 2
+    is_alone && !is_seat && first.chars().filter(|letter| letter.is_alphabetic()).count() > 2
 }
 
 /// The text, sharing the memory of the one above if it is the same.

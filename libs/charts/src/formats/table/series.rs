@@ -19,21 +19,11 @@ pub(super) fn series(number: &str) -> Option<std::ops::RangeInclusive<u32>> {
 /// Reads each line as a row and its number as how many seats it has, if `is_sure`, or if no row has two lines.
 pub(super) fn count_seats(drawing: &mut Drawing, is_sure: bool) -> Result<(), Fault> {
     let mut rows = HashSet::new();
-    let is_a_row_each = drawing.chairs.len() > 1
-        && drawing
-            .chairs
-            .iter()
-            .all(|chair| rows.insert(row_of(chair)));
+    let is_a_row_each = drawing.chairs.len() > 1 && drawing.chairs.iter().all(|chair| rows.insert(row_of(chair)));
     let counts: Option<Vec<u32>> = drawing
         .chairs
         .iter()
-        .map(|chair| {
-            chair
-                .number
-                .parse()
-                .ok()
-                .filter(|count| *count <= SEATS_MAX)
-        })
+        .map(|chair| chair.number.parse().ok().filter(|count| *count <= SEATS_MAX))
         .collect();
     let counts = match counts {
         Some(counts) if is_sure || is_a_row_each && counts.iter().any(|count| *count > 1) => counts,

@@ -2,9 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use api_types::events::{
-    Amount, Area, AreaKind, Audience, PRICE_MAX, PriceTier, SectionView, TIERS_PER_AREA_MAX,
-};
+use api_types::events::{Amount, Area, AreaKind, Audience, PRICE_MAX, PriceTier, SectionView, TIERS_PER_AREA_MAX};
 use api_types::problem::FieldCause;
 use api_types::questions::Question;
 use askama::Template;
@@ -105,9 +103,7 @@ impl<'a> AreaPage<'a> {
     pub fn new(visitor: &Visitor, setup: &'a Setup, kind: AreaKind, name: &str) -> Self {
         let area = setup.products.areas.iter().find(|it| it.name == name);
         let section = standing_sections(setup).find(|it| it.name == name);
-        let stored = area
-            .cloned()
-            .or_else(|| section.map(|it| area_like(setup, it)));
+        let stored = area.cloned().or_else(|| section.map(|it| area_like(setup, it)));
         let stored = stored.unwrap_or_else(|| Area {
             kind,
             ..Area::default()
@@ -151,10 +147,7 @@ impl<'a> AreaPage<'a> {
             input.set(&field, text(area.days.iter().find(|it| **it == day)));
         }
         for (at, question) in setup.products.questions.iter().enumerate() {
-            input.set(
-                &format!("question-{at}"),
-                text(is_asked(question, area).then_some("1")),
-            );
+            input.set(&format!("question-{at}"), text(is_asked(question, area).then_some("1")));
         }
         if let Some(rate) = &area.tax_rate {
             tax_form::show_rate(&mut input, "area", rate);
@@ -164,10 +157,7 @@ impl<'a> AreaPage<'a> {
             input.set(&row.name, text(tier.name.as_ref()));
             input.set(&row.price, amount(tier.price));
             for (field, name) in &row.types {
-                input.set(
-                    field,
-                    text(tier.type_prices.get(name).map(|it| amount(it.0))),
-                );
+                input.set(field, text(tier.type_prices.get(name).map(|it| amount(it.0))));
             }
             input.set(&row.quantity, text(tier.quantity));
             input.set(&row.until, time(&tier.until));
@@ -189,11 +179,7 @@ impl<'a> AreaPage<'a> {
 
     /// Another name would make a published tier a new one, which sells its quantity again.
     fn is_tier_name_fixed(&self, row: &Row) -> bool {
-        let name = self
-            .stored
-            .tiers
-            .get(row.number)
-            .and_then(|it| it.name.as_ref());
+        let name = self.stored.tiers.get(row.number).and_then(|it| it.name.as_ref());
         self.is_name_fixed() && name.is_some_and(|it| self.input.is(&row.name, it))
     }
 
@@ -238,9 +224,8 @@ impl<'a> AreaPage<'a> {
     /// Value and label of each audience. A promo code cannot name a donation.
     fn audiences(&self) -> Vec<(&'static str, &'static str)> {
         let offered = AUDIENCES.into_iter();
-        let offered = offered.filter(|(it, _)| {
-            *it != Audience::Code || !self.is_donation() || *it == self.stored.audience
-        });
+        let offered =
+            offered.filter(|(it, _)| *it != Audience::Code || !self.is_donation() || *it == self.stored.audience);
         offered
             .map(|(it, value)| (value, super::overview::audience(self.a, it)))
             .collect()
@@ -248,15 +233,9 @@ impl<'a> AreaPage<'a> {
 
     /// Field and name of each day.
     fn days(&self) -> Vec<(String, String)> {
-        let days = self
-            .setup
-            .products
-            .days
-            .iter()
-            .filter(|_| !self.is_donation());
+        let days = self.setup.products.days.iter().filter(|_| !self.is_donation());
         let days = days.enumerate();
-        days.map(|(at, day)| (format!("day-{at}"), day.name.clone()))
-            .collect()
+        days.map(|(at, day)| (format!("day-{at}"), day.name.clone())).collect()
     }
 
     /// Whether one area can be added to a question or taken from it. A list of areas cannot name other sections.
@@ -270,9 +249,7 @@ impl<'a> AreaPage<'a> {
         let name = HolderTexts::of(self.frame.language).name;
         let label = |it: &Question| known(&it.text).unwrap_or_else(|| name.to_owned());
         let offered = all.filter(|(_, it)| self.can_choose(it));
-        offered
-            .map(|(at, it)| (format!("question-{at}"), label(it)))
-            .collect()
+        offered.map(|(at, it)| (format!("question-{at}"), label(it))).collect()
     }
 
     pub async fn submit(mut self, visitor: &Visitor, input: FormState) -> PageResult {
@@ -324,10 +301,7 @@ impl<'a> AreaPage<'a> {
     }
 
     fn read(&mut self, rows: &[Row]) -> Area {
-        let tiers = rows
-            .iter()
-            .map(|row| self.read_tier(row, rows.len()))
-            .collect();
+        let tiers = rows.iter().map(|row| self.read_tier(row, rows.len())).collect();
         let days = self.days().into_iter();
         let days = days.filter(|(field, name)| self.input.is(field, name));
         let days = days.map(|(_, name)| name).collect();
@@ -342,9 +316,7 @@ impl<'a> AreaPage<'a> {
             let why = fill(o.too_long, &[&DESCRIPTION_CHARS_MAX.to_string()]);
             input.refuse("description", why);
         }
-        let audience = AUDIENCES
-            .iter()
-            .find(|(_, value)| input.is("audience", value));
+        let audience = AUDIENCES.iter().find(|(_, value)| input.is("audience", value));
         let capacity = count(o, input, "capacity", STANDING_CAPACITY_MAX.into());
         let max_per_order = count(o, input, "max_per_order", SEATS_PER_LEG_MAX as u64);
         Area {
@@ -389,11 +361,7 @@ impl<'a> AreaPage<'a> {
             type_prices.extend(amount(field).map(|it| (name.clone(), Amount(it))));
         }
         let quantity = count(o, input, &row.quantity, STANDING_CAPACITY_MAX.into());
-        let until = self
-            .stored
-            .tiers
-            .get(row.number)
-            .and_then(|it| it.until.as_deref());
+        let until = self.stored.tiers.get(row.number).and_then(|it| it.until.as_deref());
         PriceTier {
             name: known(input.text(&row.name)),
             price,

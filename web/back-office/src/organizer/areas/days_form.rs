@@ -54,10 +54,7 @@ impl Row {
         input.set(&self.name, &day.name);
         input.set(&self.starts, to_field(Some(&day.starts_at), zone));
         input.set(&self.ends, to_field(Some(&day.ends_at), zone));
-        input.set(
-            &self.capacity,
-            day.capacity.map_or(String::new(), |it| it.to_string()),
-        );
+        input.set(&self.capacity, day.capacity.map_or(String::new(), |it| it.to_string()));
     }
 }
 
@@ -109,8 +106,7 @@ impl<'a> DaysPage<'a> {
         }
         days.sort_by_key(|(_, day)| text::parse_time(&day.starts_at));
         let after = self.changed(&days);
-        let is_renamed =
-            |(row, day): &&(Row, Day)| stored.get(row.number).is_some_and(|it| it.name != day.name);
+        let is_renamed = |(row, day): &&(Row, Day)| stored.get(row.number).is_some_and(|it| it.name != day.name);
         let locate = |subject: Subject<'_>, refusal: &Refusal| match (subject, refusal.cause()) {
             (Subject::Day(at, field), _) => {
                 let row = &days.get(at)?.0;
@@ -169,8 +165,7 @@ impl<'a> DaysPage<'a> {
         }
         let mut shown = rows::read(&self.input, DAYS_PER_EVENT_MAX);
         for area in &mut after.areas {
-            let has_all_days =
-                !stored.is_empty() && stored.iter().all(|day| area.days.contains(&day.name));
+            let has_all_days = !stored.is_empty() && stored.iter().all(|day| area.days.contains(&day.name));
             for name in &mut area.days {
                 let Some(number) = stored.iter().position(|it| it.name == *name) else {
                     continue;
@@ -181,8 +176,7 @@ impl<'a> DaysPage<'a> {
                     None => {
                         let (row, day) = (Row::new(number), &stored[number]);
                         row.show(&mut self.input, day, &self.setup.zone);
-                        self.input
-                            .refuse(&row.name, fill(self.a.day_in_use, &[&area.name]));
+                        self.input.refuse(&row.name, fill(self.a.day_in_use, &[&area.name]));
                         shown.push(number);
                     }
                 }

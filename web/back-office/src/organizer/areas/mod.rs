@@ -43,20 +43,13 @@ pub struct PageQuery {
 pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>, owner: Owner) -> PageResult {
     let setup = Setup::read(visitor, owner).await?;
     Ok(match query.kind {
-        Some(kind) if setup.is_changeable => {
-            private_html(&AreaPage::new(visitor, &setup, kind, &query.name))
-        }
+        Some(kind) if setup.is_changeable => private_html(&AreaPage::new(visitor, &setup, kind, &query.name)),
         None if query.days && setup.is_changeable => private_html(&DaysPage::new(visitor, &setup)),
         _ => private_html(&OverviewPage::new(visitor, &setup, &query.done)),
     })
 }
 
-pub async fn act(
-    visitor: &Visitor,
-    form: Form,
-    Params(query): Params<PageQuery>,
-    owner: Owner,
-) -> PageResult {
+pub async fn act(visitor: &Visitor, form: Form, Params(query): Params<PageQuery>, owner: Owner) -> PageResult {
     let setup = Setup::read(visitor, owner).await?;
     let input = FormState::of(&form);
     match query.kind {

@@ -66,28 +66,16 @@ impl<'a> OverviewPage<'a> {
     pub fn new(visitor: &Visitor, setup: &'a Setup, done: &str) -> Self {
         let language = visitor.language;
         let (o, a) = (OrganizerTexts::of(language), AreaSetupTexts::of(language));
-        let words = Words {
-            language,
-            o,
-            a,
-            setup,
-        };
+        let words = Words { language, o, a, setup };
         let areas = |is_extra: bool| {
-            let areas = setup
-                .products
-                .areas
-                .iter()
-                .filter(|it| it.is_extra() == is_extra);
+            let areas = setup.products.areas.iter().filter(|it| it.is_extra() == is_extra);
             areas.map(|it| words.area(it)).collect()
         };
         let new = |kind, label: &str| (path(setup, kind, ""), label.to_owned());
         let mut ticket_links = vec![new(AreaKind::Ticket, a.add_ticket)];
-        ticket_links.extend(standing_sections(setup).map(|it| {
-            (
-                path(setup, AreaKind::Ticket, &it.name),
-                fill(a.convert, &[&it.name]),
-            )
-        }));
+        ticket_links.extend(
+            standing_sections(setup).map(|it| (path(setup, AreaKind::Ticket, &it.name), fill(a.convert, &[&it.name]))),
+        );
         Self {
             frame: visitor.frame(a.title),
             o,
@@ -95,10 +83,7 @@ impl<'a> OverviewPage<'a> {
             setup,
             input: FormState::default(),
             is_saved: done == "saved",
-            draft: setup
-                .path
-                .strip_suffix("/areas")
-                .filter(|_| setup.event().is_none()),
+            draft: setup.path.strip_suffix("/areas").filter(|_| setup.event().is_none()),
             days: setup.products.days.iter().map(|it| words.day(it)).collect(),
             groups: [
                 Group {
@@ -148,9 +133,7 @@ impl Words<'_> {
             return Vec::new();
         };
         let sections = event.sections.iter();
-        sections
-            .filter(|it| event.area_of(it).is_some_and(&is_meant))
-            .collect()
+        sections.filter(|it| event.area_of(it).is_some_and(&is_meant)).collect()
     }
 
     /// Sold, reserved and remaining places. Empty for a draft.
@@ -176,11 +159,7 @@ impl Words<'_> {
             .map(|it| it.counts.sold + it.counts.held + it.counts.blocked)
             .sum();
         let remaining = day.capacity.map(|it| u64::from(it).saturating_sub(taken));
-        let mut terms = vec![format!(
-            "{} – {}",
-            self.time(&day.starts_at),
-            self.time(&day.ends_at)
-        )];
+        let mut terms = vec![format!("{} – {}", self.time(&day.starts_at), self.time(&day.ends_at))];
         terms.extend(self.capacity(day.capacity));
         Line {
             name: day.name.clone(),
@@ -198,20 +177,15 @@ impl Words<'_> {
             (!area.days.is_empty()).then(|| fill(a.valid_on, &[&area.days.join(", ")])),
             self.capacity(area.capacity),
             area.needs_ticket.then(|| a.needs_ticket.to_owned()),
-            area.max_per_order
-                .map(|it| fill(a.per_order, &[&self.count(it)])),
+            area.max_per_order.map(|it| fill(a.per_order, &[&self.count(it)])),
             area.opens_at
                 .as_ref()
                 .map(|it| fill(self.o.scheduled, &[&self.time(it)])),
-            area.ends_at
-                .as_ref()
-                .map(|it| fill(a.sold_until, &[&self.time(it)])),
+            area.ends_at.as_ref().map(|it| fill(a.sold_until, &[&self.time(it)])),
         ];
         let sections = self.sections(|it| it.name == area.name);
         let section = |number: usize| {
-            let is_tier = |it: &&SectionView| {
-                it.area.as_ref().and_then(|it| it.tier).map(usize::from) == Some(number)
-            };
+            let is_tier = |it: &&SectionView| it.area.as_ref().and_then(|it| it.tier).map(usize::from) == Some(number);
             sections.iter().copied().find(is_tier)
         };
         let current = event.and_then(|it| it.tier_for(area, 1)).map(|it| &it.name);
@@ -255,15 +229,8 @@ impl Words<'_> {
                 .iter()
                 .map(|(name, it)| format!("{name}: {}", price(it.0))),
         );
-        terms.extend(
-            tier.quantity
-                .map(|it| fill(self.a.tier_quantity, &[&self.count(it)])),
-        );
-        terms.extend(
-            tier.until
-                .iter()
-                .map(|it| fill(self.a.tier_until, &[&self.time(it)])),
-        );
+        terms.extend(tier.quantity.map(|it| fill(self.a.tier_quantity, &[&self.count(it)])));
+        terms.extend(tier.until.iter().map(|it| fill(self.a.tier_until, &[&self.time(it)])));
         terms.join(" · ")
     }
 }

@@ -109,10 +109,7 @@ pub enum Subject<'a> {
 
 /// Splits `tiers[2].price` into `2` and `price`.
 pub fn entry_of<'a>(list: &str, field: &'a str) -> Option<(usize, &'a str)> {
-    let (at, rest) = field
-        .strip_prefix(list)?
-        .strip_prefix('[')?
-        .split_once("].")?;
+    let (at, rest) = field.strip_prefix(list)?.strip_prefix('[')?.split_once("].")?;
     Some((at.parse().ok()?, rest))
 }
 
@@ -124,10 +121,7 @@ impl Setup {
             Owner::Draft(draft) => {
                 let names = |field: &str| -> Vec<String> {
                     let entries: Vec<Map<String, Value>> = list(draft.event.get(field));
-                    entries
-                        .iter()
-                        .map(|it| text_in(it, "name").to_owned())
-                        .collect()
+                    entries.iter().map(|it| text_in(it, "name").to_owned()).collect()
                 };
                 let sections = names("sections");
                 Ok(Self {
@@ -139,10 +133,7 @@ impl Setup {
                         "" => "EUR".to_owned(),
                         known => known.to_owned(),
                     },
-                    zone: draft
-                        .about()
-                        .map_or("", |it| text_in(it, "time_zone"))
-                        .to_owned(),
+                    zone: draft.about().map_or("", |it| text_in(it, "time_zone")).to_owned(),
                     is_changeable: true,
                     heading,
                     outdated,
@@ -160,11 +151,7 @@ impl Setup {
                         areas: event.areas.clone(),
                         questions: event.about.questions.clone().unwrap_or_default(),
                     },
-                    types: event
-                        .ticket_types
-                        .iter()
-                        .map(|it| it.name.clone())
-                        .collect(),
+                    types: event.ticket_types.iter().map(|it| it.name.clone()).collect(),
                     has_sections: !sections.is_empty(),
                     sections,
                     currency: event.currency.clone(),

@@ -48,28 +48,17 @@ pub fn is_festival(event: &Map<String, Value>) -> bool {
     let sections = event.get("sections").and_then(Value::as_array);
     sections.is_none_or(Vec::is_empty)
         && event.get("chart").is_none_or(Value::is_null)
-        && Products::of_draft(event)
-            .areas
-            .iter()
-            .any(|it| !it.is_extra())
+        && Products::of_draft(event).areas.iter().any(|it| !it.is_extra())
 }
 
 /// The number of tickets that a draft's areas can sell, or a little more. It serves to suggest an admission rate.
 pub fn places(event: &Map<String, Value>) -> u64 {
     let Products { days, areas, .. } = Products::of_draft(event);
-    let of_days = days
-        .iter()
-        .filter_map(|it| it.capacity)
-        .map(u64::from)
-        .sum::<u64>();
+    let of_days = days.iter().filter_map(|it| it.capacity).map(u64::from).sum::<u64>();
     let tickets = areas
         .iter()
         .filter(|it| !it.is_extra() && (it.days.is_empty() || of_days == 0));
-    of_days
-        + tickets
-            .filter_map(|it| it.capacity)
-            .map(u64::from)
-            .sum::<u64>()
+    of_days + tickets.filter_map(|it| it.capacity).map(u64::from).sum::<u64>()
 }
 
 /// Moves the prices and questions of ticket types to their new names. `None` removes a type.
@@ -100,12 +89,7 @@ pub fn clear(event: &mut Map<String, Value>) {
 }
 
 /// Adds the template's days from the draft's date on, unless it has days, and the template's areas that it lacks.
-pub fn add_festival(
-    language: Language,
-    event: &mut Map<String, Value>,
-    size: FestivalSize,
-    now: Timestamp,
-) {
+pub fn add_festival(language: Language, event: &mut Map<String, Value>, size: FestivalSize, now: Timestamp) {
     let a = AreaSetupTexts::of(language);
     let about = |field: &str| event.get("about")?.get(field)?.as_str();
     let starts_at = about("starts_at");
@@ -144,11 +128,7 @@ pub fn move_days(language: Language, event: &mut Map<String, Value>, old_zone: &
         let before = local(&day.starts_at, old_zone)?;
         let starts = before.checked_add(shift).ok()?;
         let ends = local(&day.ends_at, old_zone)?.checked_add(shift).ok()?;
-        let starts = if at == 0 && start < ends {
-            start
-        } else {
-            starts
-        };
+        let starts = if at == 0 && start < ends { start } else { starts };
         (day.starts_at, day.ends_at) = (time(starts)?, time(ends)?);
         let name = if day.name == day_name(language, before.date(), count) {
             day_name(language, starts.date(), count)
@@ -162,9 +142,7 @@ pub fn move_days(language: Language, event: &mut Map<String, Value>, old_zone: &
         day_names.clear();
     }
     let ticket = |day: &str| fill(a.day_ticket, &[day]);
-    let tickets = day_names
-        .iter()
-        .map(|(old, new)| (ticket(old), ticket(new)));
+    let tickets = day_names.iter().map(|(old, new)| (ticket(old), ticket(new)));
     let mut area_names: BTreeMap<_, _> = tickets.collect();
     area_names.insert(old_pass, pass_name(a, &products.days, zone_name));
     for day in &mut products.days {
@@ -207,10 +185,7 @@ pub fn move_sale_times(event: &mut Map<String, Value>, old_start: &str, old_zone
     };
     for area in &mut products.areas {
         let tier_ends = area.tiers.iter_mut().map(|it| &mut it.until);
-        for at in tier_ends
-            .chain([&mut area.opens_at, &mut area.ends_at])
-            .flatten()
-        {
+        for at in tier_ends.chain([&mut area.opens_at, &mut area.ends_at]).flatten() {
             if let Some(after) = moved(at) {
                 *at = after;
             }
@@ -263,12 +238,7 @@ fn pass_name(a: &AreaSetupTexts, days: &[Day], zone: &str) -> String {
 }
 
 /// `None` without a date.
-fn days(
-    language: Language,
-    starts_at: Option<&str>,
-    zone: &str,
-    size: FestivalSize,
-) -> Option<Vec<Day>> {
+fn days(language: Language, starts_at: Option<&str>, zone: &str, size: FestivalSize) -> Option<Vec<Day>> {
     let first = local(starts_at?, zone)?;
     let zone = TimeZone::get(zone).unwrap_or(TimeZone::UTC);
     let time = |at: DateTime| from_field(&at.to_string(), &zone).map(text::time);

@@ -94,11 +94,7 @@ impl Counter<'_> {
     pub(super) fn select_areas_as(&mut self, order: &OrderView) {
         let mut fields = Vec::new();
         for offer in self.offers() {
-            for seat in order
-                .seats
-                .iter()
-                .filter(|it| it.area() == Some(&offer.area.name))
-            {
+            for seat in order.seats.iter().filter(|it| it.area() == Some(&offer.area.name)) {
                 let mut types = self.event.ticket_types.iter();
                 let kind = types.position(|it| Some(&*it.name) == seat.ticket_type());
                 fields.push((field(&offer.key, kind.unwrap_or(0)), seat.ticket_count()));
@@ -114,21 +110,11 @@ impl Counter<'_> {
     pub(super) fn area_rows(&self, order: Option<&OrderView>) -> Vec<AreaRow> {
         let row = |offer: &AreaOffer<'_>| {
             let seats = order.into_iter().flat_map(|it| &it.seats);
-            let own: Vec<_> = seats
-                .filter(|it| it.area() == Some(&offer.area.name))
-                .collect();
+            let own: Vec<_> = seats.filter(|it| it.area() == Some(&offer.area.name)).collect();
             let is_own = |section: &&SectionView| own.iter().any(|it| it.section() == section.name);
-            let section = self
-                .event
-                .sections
-                .iter()
-                .find(is_own)
-                .unwrap_or(offer.current());
+            let section = self.event.sections.iter().find(is_own).unwrap_or(offer.current());
             let held: u64 = own.iter().map(|it| u64::from(it.ticket_count())).sum();
-            let tier = self
-                .event
-                .tiers_of(offer.area)
-                .find(|(_, it)| it.name == section.name);
+            let tier = self.event.tiers_of(offer.area).find(|(_, it)| it.name == section.name);
             let left = match offer.remaining() {
                 _ if offer.area.capacity.is_none() && offer.area.kind != AreaKind::Ticket => None,
                 0 => Some(self.k.sold_out.to_owned()),

@@ -70,12 +70,7 @@ pub struct PageQuery {
 }
 
 impl<'a> Counter<'a> {
-    async fn load(
-        shop: &'a Shop,
-        visitor: &'a Visitor,
-        id: &str,
-        input: FormState,
-    ) -> Result<Self, Failure> {
+    async fn load(shop: &'a Shop, visitor: &'a Visitor, id: &str, input: FormState) -> Result<Self, Failure> {
         let caller = visitor.person()?;
         require_own(caller, id).await?;
         let event = caller.send(calls::event_show(id)).await?;
@@ -120,9 +115,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery
     if query.sold.is_empty() {
         if let Some(earlier) = counter.basket.latest(counter.caller).await? {
             counter.input.set("name", earlier.name.unwrap_or_default());
-            counter
-                .input
-                .set("email", earlier.email.unwrap_or_default());
+            counter.input.set("email", earlier.email.unwrap_or_default());
         }
         return Ok(counter.render(visitor, None, None));
     }
@@ -138,9 +131,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     match form.get("action") {
         "clear" => {
             counter.release(shown).await?;
-            return Ok(redirect(
-                &counter.basket.counter_path(&counter.event.event_id),
-            ));
+            return Ok(redirect(&counter.basket.counter_path(&counter.event.event_id)));
         }
         "undo" => return counter.undo(&shown.ok_or(Failure::NotFound)?).await,
         _ => {}

@@ -73,12 +73,7 @@ fn numbers(range: RangeInclusive<usize>) -> Vec<String> {
 
 impl Counter<'_> {
     /// `order` is the proposal, or with an `outcome` the sale.
-    pub(super) fn render(
-        mut self,
-        visitor: &Visitor,
-        order: Option<&OrderView>,
-        outcome: Option<Outcome>,
-    ) -> Response {
+    pub(super) fn render(mut self, visitor: &Visitor, order: Option<&OrderView>, outcome: Option<Outcome>) -> Response {
         self.input.set("count", self.count().to_string());
         let status = self.input.status();
         let (language, event) = (self.language, &self.event);

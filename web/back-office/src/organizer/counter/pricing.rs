@@ -28,9 +28,7 @@ impl Counter<'_> {
             self.input.refuse("types", self.k.more_than_seats);
             return Ok(());
         };
-        let present = order
-            .seat_of_each_ticket()
-            .filter_map(|it| it.ticket_type());
+        let present = order.seat_of_each_ticket().filter_map(|it| it.ticket_type());
         if present.eq(types.iter().map(String::as_str)) {
             return Ok(());
         }
@@ -39,9 +37,7 @@ impl Counter<'_> {
             Ok(changed) => *order = changed,
             Err(refusal) => {
                 let why = match refusal.text("field") {
-                    _ if refusal.is(Code::ADULT_NEEDED) => {
-                        problem_text(self.language, refusal.code()).title
-                    }
+                    _ if refusal.is(Code::ADULT_NEEDED) => problem_text(self.language, refusal.code()).title,
                     Some("types") => PageTexts::of(self.language).companion_only,
                     Some(field) if field.starts_with("types[") => self.k.type_retired,
                     _ => return Err(refusal.into()),

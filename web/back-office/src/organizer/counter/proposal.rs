@@ -71,10 +71,7 @@ impl Counter<'_> {
             Some(shown) if shown.seats.iter().any(|it| it.area().is_some()) => {
                 self.release(Some(shown)).await?;
                 // Its places can be the last ones of their tier.
-                self.event = self
-                    .caller
-                    .send(calls::event_show(&self.event.event_id))
-                    .await?;
+                self.event = self.caller.send(calls::event_show(&self.event.event_id)).await?;
             }
             shown => self.release(shown).await?,
         }
@@ -122,11 +119,7 @@ impl Counter<'_> {
         }
     }
 
-    async fn replace(
-        &mut self,
-        shown: OrderView,
-        mut request: OfficeRequest,
-    ) -> Result<OrderView, Failure> {
+    async fn replace(&mut self, shown: OrderView, mut request: OfficeRequest) -> Result<OrderView, Failure> {
         request.replaces = Some(shown.order_id.clone());
         match self.reserve(&request, &self.key_of(&request)).await {
             Ok(order) => Ok(order),
@@ -205,9 +198,7 @@ impl Counter<'_> {
             (code, field)
                 if !self.event.areas.is_empty()
                     && (code == Some(Code::TOO_MANY_SEATS)
-                        || field.is_some_and(|it| {
-                            it.starts_with("general_admission") || it == "best_available"
-                        })) =>
+                        || field.is_some_and(|it| it.starts_with("general_admission") || it == "best_available")) =>
             {
                 ("zone", k.too_many_areas)
             }

@@ -82,19 +82,14 @@ impl Counter<'_> {
             }
         });
         let questions = self.event.about.questions.as_deref().unwrap_or_default();
-        AnswerFields::new(
-            self.language,
-            questions,
-            legends.collect(),
-            |question, ticket| {
-                let seats = order.seat_of_each_ticket().enumerate();
-                let mut seats = seats.filter(|(at, _)| ticket.is_none_or(|it| it == *at));
-                seats.any(|(_, seat)| {
-                    question.concerns(seat.area(), seat.is_extra())
-                        && question.concerns_type(seat.ticket_type(), seat.is_extra())
-                })
-            },
-        )
+        AnswerFields::new(self.language, questions, legends.collect(), |question, ticket| {
+            let seats = order.seat_of_each_ticket().enumerate();
+            let mut seats = seats.filter(|(at, _)| ticket.is_none_or(|it| it == *at));
+            seats.any(|(_, seat)| {
+                question.concerns(seat.area(), seat.is_extra())
+                    && question.concerns_type(seat.ticket_type(), seat.is_extra())
+            })
+        })
     }
 
     /// Keeps the typed answers with their tickets in `order`. The hidden field `answered` has the area and the type of the tickets for
@@ -117,11 +112,7 @@ impl Counter<'_> {
     }
 
     /// Carries out the step, and returns the path of the next page. `None` if the form has to be shown again.
-    pub(super) async fn complete(
-        &mut self,
-        order: &OrderView,
-        step: &Step,
-    ) -> Result<Option<String>, Failure> {
+    pub(super) async fn complete(&mut self, order: &OrderView, step: &Step) -> Result<Option<String>, Failure> {
         let fields = self.answer_fields(order);
         let answers = fields.read(&mut self.input);
         let checked = match step {
@@ -158,16 +149,11 @@ impl Counter<'_> {
             self.input.refuse("sale", self.k.changed);
         } else if given.is_some_and(|given| given < total) {
             let total = price(self.language, total, &order.price.currency);
-            self.input
-                .refuse("given", fill(self.k.too_little, &[&total]));
+            self.input.refuse("given", fill(self.k.too_little, &[&total]));
         }
     }
 
-    async fn save_answers(
-        &self,
-        order: &OrderView,
-        answers: AnswersRequest,
-    ) -> Result<(), Failure> {
+    async fn save_answers(&self, order: &OrderView, answers: AnswersRequest) -> Result<(), Failure> {
         let has_any = !answers.order.is_empty() || answers.tickets.iter().any(|it| !it.is_empty());
         if has_any && is_held(order) {
             let call = calls::order_answers_change(&order.order_id, &answers);
@@ -201,9 +187,7 @@ impl Counter<'_> {
         let id = &order.order_id;
         let is_as_sold = order.money.as_ref().is_none_or(|money| {
             let paid = money.paid.amount;
-            money.returned.amount == 0
-                && paid == order.price.amount
-                && self.input.is("price", &paid.to_string())
+            money.returned.amount == 0 && paid == order.price.amount && self.input.is("price", &paid.to_string())
         });
         let past = self.caller.send(calls::order_history(id)).await?;
         let has_entered = past.history.iter().any(|entry| entry.kind == "entered");

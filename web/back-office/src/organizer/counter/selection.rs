@@ -21,12 +21,7 @@ pub struct ChosenSeats {
 
 impl ChosenSeats {
     /// `None` without rows.
-    pub async fn read(
-        shop: &Shop,
-        caller: &Caller,
-        event: &EventView,
-        rows: &str,
-    ) -> Result<Option<Self>, Failure> {
+    pub async fn read(shop: &Shop, caller: &Caller, event: &EventView, rows: &str) -> Result<Option<Self>, Failure> {
         if rows.is_empty() {
             return Ok(None);
         }
@@ -76,19 +71,10 @@ impl Counter<'_> {
     /// Number and description of each type but the first that is sold for one of the order's seats outside of areas.
     pub(super) fn further_types(&self, order: &OrderView) -> Vec<(usize, &TicketTypeView)> {
         let is_held = |name: &str| outside_areas(order).any(|it| it.section() == name);
-        let sections: Vec<_> = self
-            .event
-            .sections
-            .iter()
-            .filter(|it| is_held(&it.name))
-            .collect();
+        let sections: Vec<_> = self.event.sections.iter().filter(|it| is_held(&it.name)).collect();
         let types = self.event.ticket_types.iter().enumerate().skip(1);
         types
-            .filter(|(_, kind)| {
-                sections
-                    .iter()
-                    .any(|it| !it.excluded_types.contains(&kind.name))
-            })
+            .filter(|(_, kind)| sections.iter().any(|it| !it.excluded_types.contains(&kind.name)))
             .collect()
     }
 
@@ -96,11 +82,7 @@ impl Counter<'_> {
     /// seats.
     pub(super) fn types(&self, order: &OrderView) -> Option<Vec<String>> {
         let chosen = |(at, _)| vec![at; self.number(&type_field(at)).unwrap_or(0)];
-        let mut outside: Vec<usize> = self
-            .further_types(order)
-            .into_iter()
-            .flat_map(chosen)
-            .collect();
+        let mut outside: Vec<usize> = self.further_types(order).into_iter().flat_map(chosen).collect();
         let rest = outside_areas(order).count().checked_sub(outside.len())?;
         outside.splice(0..0, vec![0; rest]);
         let (mut outside, mut areas) = (outside.into_iter(), self.chosen_areas());
@@ -109,13 +91,7 @@ impl Counter<'_> {
                 Some((_, types)) => (!types.is_empty()).then(|| types.remove(0)),
                 None => outside.next(),
             };
-            Some(
-                self.event
-                    .ticket_types
-                    .get(number.unwrap_or(0))?
-                    .name
-                    .clone(),
-            )
+            Some(self.event.ticket_types.get(number.unwrap_or(0))?.name.clone())
         });
         Some(types.collect())
     }
@@ -135,13 +111,10 @@ impl Counter<'_> {
     /// Selects the numbers and the category of an order.
     pub(super) fn select_as(&mut self, order: &OrderView) {
         self.select_areas_as(order);
-        self.input
-            .set("count", outside_areas(order).count().to_string());
+        self.input.set("count", outside_areas(order).count().to_string());
         let name = outside_areas(order).next().map(|seat| seat.section());
         let mut all = categories(&self.event).into_iter();
-        if let Some(category) =
-            all.find(|it| name.is_some_and(|name| it.section_names().contains(&name)))
-        {
+        if let Some(category) = all.find(|it| name.is_some_and(|name| it.section_names().contains(&name))) {
             self.input.set("zone", category.key);
         }
     }
@@ -150,11 +123,7 @@ impl Counter<'_> {
     ///
     /// # Errors
     /// The message for the clerk.
-    pub(super) fn add_kept_tickets(
-        &self,
-        order: &OrderView,
-        request: &mut OfficeRequest,
-    ) -> Result<(), String> {
+    pub(super) fn add_kept_tickets(&self, order: &OrderView, request: &mut OfficeRequest) -> Result<(), String> {
         let wants = &mut request.general_admission;
         for seat in order.seat_of_each_ticket().filter(|it| !it.is_extra()) {
             let known = wants.iter_mut().find(|it| it.section == seat.section());
@@ -197,14 +166,10 @@ impl Counter<'_> {
             _ => return Err(self.too_many()),
         };
         let mut all = categories(&self.event).into_iter();
-        let category = all
-            .find(|it| self.input.is("zone", &it.key))
-            .ok_or(self.k.no_zone)?;
+        let category = all.find(|it| self.input.is("zone", &it.key)).ok_or(self.k.no_zone)?;
         if category.first().seats_per_row.is_none() {
             let section = category.first().name.clone();
-            request
-                .general_admission
-                .insert(0, StandingWant { section, count });
+            request.general_admission.insert(0, StandingWant { section, count });
         } else {
             request.best_available = Some(BestAvailable {
                 count,

@@ -35,17 +35,11 @@ impl Arrivals {
     pub fn new(language: Language, zone: Option<&str>, attendance: &Attendance) -> Self {
         let door = |door: &DoorCount| {
             let counts = [door.entered, door.left, door.clashes];
-            (
-                door.name.clone(),
-                counts.map(|count| number(language, count.into())),
-            )
+            (door.name.clone(), counts.map(|count| number(language, count.into())))
         };
         let day = |day: &DayAttendance| {
             let counts = [day.tickets, day.tickets - day.missing, day.people_in.into()];
-            (
-                day.name.clone(),
-                counts.map(|count| number(language, count)),
-            )
+            (day.name.clone(), counts.map(|count| number(language, count)))
         };
         Self {
             days: attendance.days.iter().map(day).collect(),

@@ -12,10 +12,7 @@ use api_types::events::{About, ChangeRequest};
 use api_types::gate::{SetupAnswer, SetupRequest};
 use askama::Template;
 use serde::Deserialize;
-use web::shop::{
-    Failure, Form, Frame, Id, PageResult, Params, Refusal, Visitor, invalid_form, private_html,
-    redirect,
-};
+use web::shop::{Failure, Form, Frame, Id, PageResult, Params, Refusal, Visitor, invalid_form, private_html, redirect};
 
 use self::arrivals::Arrivals;
 use self::rules::Rules;
@@ -63,9 +60,7 @@ impl DoorsPage {
         let (d, zone) = (DoorTexts::of(language), event.about.time_zone.as_deref());
         let frame = visitor.frame(d.title);
         let mut page = Self {
-            can_change_rules: may(&house, "sale")
-                && !frame.is_archived
-                && is_changeable(&visitor.shop, &event),
+            can_change_rules: may(&house, "sale") && !frame.is_archived && is_changeable(&visitor.shop, &event),
             frame,
             o: OrganizerTexts::of(language),
             d,
@@ -86,8 +81,7 @@ impl DoorsPage {
         page.scanners = scanners::lines(language, zone, visitor.shop.now(), listed.scanners);
         page.arrivals = Some(Arrivals::new(language, zone, &attendance));
         let first = page.rules.doors.first();
-        page.input
-            .set("door", first.map_or(d.first_door, |door| &door.name));
+        page.input.set("door", first.map_or(d.first_door, |door| &door.name));
         page.frame = page.frame.with_script("live.js");
         Ok(page)
     }
@@ -116,9 +110,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         }
         _ => return set_up(visitor, &form, &id).await,
     }
-    Ok(redirect(&format!(
-        "/organizer/events/{id}/doors?done={action}"
-    )))
+    Ok(redirect(&format!("/organizer/events/{id}/doors?done={action}")))
 }
 
 async fn change_rules(visitor: &Visitor, form: &Form, id: &str) -> PageResult {

@@ -50,15 +50,8 @@ impl Rules {
             .admissions()
             .filter(|it| !serves_all && !is_in_rule(it))
             .map(part_name);
-        let extras = event
-            .sections
-            .iter()
-            .filter(|it| kind(it) == Some(AreaKind::Extra));
-        let unnamed_extras = extras
-            .filter(|it| !is_in_rule(it))
-            .map(part_name)
-            .cloned()
-            .collect();
+        let extras = event.sections.iter().filter(|it| kind(it) == Some(AreaKind::Extra));
+        let unnamed_extras = extras.filter(|it| !is_in_rule(it)).map(part_name).cloned().collect();
         let (mut seen, mut seen_unnamed) = (BTreeSet::new(), BTreeSet::new());
         Self {
             language,
@@ -66,10 +59,7 @@ impl Rules {
             doors_at: event.about.doors_at.clone(),
             re_entry: event.about.re_entry == Some(true),
             parts: parts.filter(|part| seen.insert(*part)).cloned().collect(),
-            unnamed: unnamed
-                .filter(|part| seen_unnamed.insert(*part))
-                .cloned()
-                .collect(),
+            unnamed: unnamed.filter(|part| seen_unnamed.insert(*part)).cloned().collect(),
             unnamed_extras,
             exclusive: event.exclusive_doors.clone(),
             doors,
@@ -89,10 +79,7 @@ impl Rules {
         if !self.unnamed.is_empty() && !self.exclusive.contains(&door.name) {
             lines.push(fill(d.also_admits, &[&self.unnamed.join(", ")]));
         }
-        let (from, until) = (
-            door.from.as_ref().or(self.doors_at.as_ref()),
-            door.until.as_ref(),
-        );
+        let (from, until) = (door.from.as_ref().or(self.doors_at.as_ref()), door.until.as_ref());
         lines.extend(from.map(|at| fill(d.opens_at, &[&time(at)])));
         lines.extend(until.map(|at| fill(d.closes_at, &[&time(at)])));
         lines
@@ -100,17 +87,9 @@ impl Rules {
 
     /// A warning about the sections that every door with a rule refuses.
     pub fn uncovered(&self) -> Option<String> {
-        let are_exclusive = self
-            .doors
-            .iter()
-            .all(|door| self.exclusive.contains(&door.name));
+        let are_exclusive = self.doors.iter().all(|door| self.exclusive.contains(&door.name));
         let is_needed = !self.unnamed.is_empty() && !self.doors.is_empty() && are_exclusive;
-        is_needed.then(|| {
-            fill(
-                DoorTexts::of(self.language).uncovered,
-                &[&self.unnamed.join(", ")],
-            )
-        })
+        is_needed.then(|| fill(DoorTexts::of(self.language).uncovered, &[&self.unnamed.join(", ")]))
     }
 
     /// A note about the extras that no door accepts.

@@ -27,12 +27,7 @@ pub struct ScannerLine {
 }
 
 /// By door, revoked ones last.
-pub fn lines(
-    language: Language,
-    zone: Option<&str>,
-    now: Timestamp,
-    scanners: Vec<ScannerView>,
-) -> Vec<ScannerLine> {
+pub fn lines(language: Language, zone: Option<&str>, now: Timestamp, scanners: Vec<ScannerView>) -> Vec<ScannerLine> {
     let d = DoorTexts::of(language);
     let time = |at: &str| event_time(language, Some(at), zone);
     let line = |scanner: ScannerView| {

@@ -157,9 +157,7 @@ pub async fn act(visitor: &Visitor, form: Form, Params(for_draft): Params<ForDra
     };
     let call = calls::chart_create(plan.into()).query(&query);
     let refusal = match caller.send(call).await {
-        Ok(ChartAnswer {
-            chart_id: Some(id), ..
-        }) => return Ok(redirect(&for_draft.next(caller, &id).await?)),
+        Ok(ChartAnswer { chart_id: Some(id), .. }) => return Ok(redirect(&for_draft.next(caller, &id).await?)),
         Ok(checked) => {
             page.preview = Some((checked, Sketch::of(&chart, &[])));
             return Ok(private_html(&page));

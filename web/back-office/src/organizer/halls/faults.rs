@@ -44,11 +44,7 @@ impl FaultView {
 /// The location of a fault, as painted in the hall.
 fn place(language: Language, fault: &Fault) -> String {
     let t = PageTexts::of(language);
-    let words = [
-        ("", &fault.block),
-        (t.row, &fault.row),
-        (t.seat, &fault.seat),
-    ];
+    let words = [("", &fault.block), (t.row, &fault.row), (t.seat, &fault.seat)];
     let words = words.into_iter().filter_map(|(word, name)| {
         let name = name.as_ref().filter(|name| !name.is_empty())?;
         Some(format!("{word} {name}").trim().to_owned())
@@ -62,8 +58,7 @@ fn place(language: Language, fault: &Fault) -> String {
 }
 
 fn concerns(fault: &Fault, row: &SketchedRow) -> bool {
-    let is_it =
-        |named: &Option<String>, name: &str| named.as_ref().is_none_or(|named| named == name);
+    let is_it = |named: &Option<String>, name: &str| named.as_ref().is_none_or(|named| named == name);
     fault.block.is_some() && is_it(&fault.block, row.block) && is_it(&fault.row, row.label)
 }
 
@@ -100,9 +95,7 @@ impl Faults {
         let plan = refusal.members.get("plan");
         let chart = plan.and_then(|plan| Chart::deserialize(plan).ok());
         Some(Self {
-            more: more.map_or(String::new(), |more| {
-                fill(o.more_faults, &[&more.to_string()])
-            }),
+            more: more.map_or(String::new(), |more| fill(o.more_faults, &[&more.to_string()])),
             plan: plan.map(in_script).unwrap_or_default(),
             sketch: chart.and_then(|chart| Sketch::of(&chart, &listed)),
             listed,
@@ -169,11 +162,7 @@ impl Sketch {
         let are_dots = all.len() <= DOTS_MAX;
         for row in &rows {
             let points = row.chairs.iter().map(|(at, _)| *at);
-            sketch.chairs += &if are_dots {
-                dots(points)
-            } else {
-                line(points.collect())
-            };
+            sketch.chairs += &if are_dots { dots(points) } else { line(points.collect()) };
         }
         for (number, view) in (1..).zip(faults) {
             sketch.mark(number, &view.fault, &rows);
@@ -208,7 +197,5 @@ fn ends(values: impl Iterator<Item = i32> + Clone) -> Option<(i32, i32)> {
 fn line(chairs: Vec<Point>) -> String {
     let last = chairs.last().copied();
     let corners = chairs.into_iter().step_by(CORNER_CHAIRS).chain(last);
-    outline(&corners.collect::<Vec<_>>())
-        .trim_end_matches('z')
-        .to_owned()
+    outline(&corners.collect::<Vec<_>>()).trim_end_matches('z').to_owned()
 }

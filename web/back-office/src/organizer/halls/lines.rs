@@ -128,11 +128,7 @@ fn group(h: &HallTexts, input: &mut FormState, entry: &Entry) -> Option<Group> {
         if has_aisle && (aisle.is_none() || seats.is_some() && aisle >= seats) {
             input.refuse(&entry.aisle, h.wrong_aisle);
         }
-        seats.map(|seats| Places::Rows {
-            labels,
-            seats,
-            aisle,
-        })
+        seats.map(|seats| Places::Rows { labels, seats, aisle })
     } else {
         let places = number(input, &entry.standing, STANDING_MAX);
         if places.is_none() {
@@ -181,33 +177,22 @@ fn chart(h: &HallTexts, name: &str, groups: &[Group]) -> Chart {
     };
     let mut y = STAGE.1 + FIRST_ROW;
     for group in groups {
-        if chart
-            .blocks
-            .last()
-            .is_some_and(|last| last.name != group.block)
-        {
+        if chart.blocks.last().is_some_and(|last| last.name != group.block) {
             // The aisle before another part of the hall.
             y += ROW_DISTANCE;
         }
         let named = chart.categories.iter();
         let mut named = named.filter(|category| category.name == group.category);
-        let key = named
-            .next()
-            .map_or(String::new(), |known| known.key.clone());
+        let key = named.next().map_or(String::new(), |known| known.key.clone());
         y = match &group.places {
-            Places::Rows {
-                labels,
-                seats,
-                aisle,
-            } => {
+            Places::Rows { labels, seats, aisle } => {
                 let shape = RowShape {
                     middle,
                     seats: *seats,
                     aisle: *aisle,
                 };
                 let numbered = (0..).zip(labels);
-                let rows = numbered
-                    .map(|(number, label)| shape.row(label, y + number * ROW_DISTANCE, &key));
+                let rows = numbered.map(|(number, label)| shape.row(label, y + number * ROW_DISTANCE, &key));
                 add_rows(&mut chart.blocks, &group.block, rows.collect());
                 y + labels.len() as i32 * ROW_DISTANCE
             }

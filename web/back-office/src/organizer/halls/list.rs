@@ -8,9 +8,7 @@ use catalogue::text;
 use http::StatusCode;
 use locale::format::fill;
 use serde::Deserialize;
-use web::shop::{
-    Failure, Form, Frame, PageResult, Params, Visitor, private_html, private_html_with,
-};
+use web::shop::{Failure, Form, Frame, PageResult, Params, Visitor, private_html, private_html_with};
 
 use crate::texts::{HallTexts, OrganizerTexts};
 
@@ -65,10 +63,7 @@ pub async fn show(visitor: &Visitor, Params(query): Params<HallsQuery>) -> PageR
 /// Deletes a hall.
 pub async fn act(visitor: &Visitor, form: Form) -> PageResult {
     let id = text::parse_id(form.get("delete")).ok_or(Failure::BadForm)?;
-    let deleted = visitor
-        .person()?
-        .send(calls::chart_delete(&text::id(id)))
-        .await;
+    let deleted = visitor.person()?.send(calls::chart_delete(&text::id(id))).await;
     let page = page(visitor).await?;
     let h = page.h;
     match deleted {

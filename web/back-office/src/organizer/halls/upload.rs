@@ -9,9 +9,7 @@ use axum::extract::Request;
 use axum::response::Response;
 use locale::format::fill;
 use web::shop::format::number;
-use web::shop::{
-    Failure, Frame, Id, Language, PageResult, Refusal, Visitor, invalid_form, private_html,
-};
+use web::shop::{Failure, Frame, Id, Language, PageResult, Refusal, Visitor, invalid_form, private_html};
 
 use super::draft_hall::use_hall;
 use super::faults::Faults;
@@ -51,9 +49,7 @@ impl ImportView {
         let unstored = || Refusal::unreadable("a stored plan has no id");
         let notes = answer.notes.iter().zip(&answer.note_causes);
         Ok(Self {
-            notes: notes
-                .map(|(text, cause)| plan_note(language, text, cause))
-                .collect(),
+            notes: notes.map(|(text, cause)| plan_note(language, text, cause)).collect(),
             chart_id: answer.chart_id.ok_or_else(unstored)?,
             name: answer.name,
             places: answer.places,
@@ -121,14 +117,8 @@ impl HallPage {
             });
         };
         // A plan that has no name gets that of its file.
-        let plain = file_name
-            .rsplit_once('.')
-            .map_or(&*file_name, |(name, _)| name);
-        let name = if hall_name.is_empty() {
-            plain
-        } else {
-            &hall_name
-        };
+        let plain = file_name.rsplit_once('.').map_or(&*file_name, |(name, _)| name);
+        let name = if hall_name.is_empty() { plain } else { &hall_name };
         let query = UploadQuery {
             plan: true,
             name: Some(name.to_owned()),

@@ -25,11 +25,7 @@ pub async fn check(visitor: &Visitor, request: Request) -> PageResult {
     submit(visitor, request, None).await
 }
 
-pub async fn save(
-    visitor: &Visitor,
-    Params(query): Params<ForDraft>,
-    request: Request,
-) -> PageResult {
+pub async fn save(visitor: &Visitor, Params(query): Params<ForDraft>, request: Request) -> PageResult {
     submit(visitor, request, Some(query)).await
 }
 

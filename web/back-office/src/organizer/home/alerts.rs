@@ -28,10 +28,7 @@ impl Alert {
     pub fn all(dates: Dates, home: &HomeView, of_shop: &[ShopProblem]) -> Vec<Self> {
         let mut alerts: Vec<Self> = home.alerts.iter().map(|it| Self::of(dates, it)).collect();
         if let Some(bank) = &home.bank {
-            let urgent = home
-                .alerts
-                .iter()
-                .filter(|it| it.kind <= AttentionKind::RefundsWait);
+            let urgent = home.alerts.iter().filter(|it| it.kind <= AttentionKind::RefundsWait);
             alerts.insert(urgent.count(), Self::of_bank(dates.language, bank));
         }
         if home.restore_decisions > 0 {
@@ -41,9 +38,7 @@ impl Alert {
         // The shop's problems say why it is not ready.
         alerts.retain(|it| of_shop.is_empty() || it.path != READINESS_PATH);
         let zone = home.time_zone.as_deref().unwrap_or_default();
-        let of_shop = of_shop
-            .iter()
-            .map(|it| Self::of_shop(dates.language, zone, it));
+        let of_shop = of_shop.iter().map(|it| Self::of_shop(dates.language, zone, it));
         of_shop.chain(alerts).collect()
     }
 
@@ -87,8 +82,7 @@ impl Alert {
                     }
                     _ => live_path(&event.event_id, alert.phase_id.as_deref()),
                 };
-                let day = (event.starts_at.as_deref())
-                    .map(|at| dates.day(at, event.time_zone.as_deref()));
+                let day = (event.starts_at.as_deref()).map(|at| dates.day(at, event.time_zone.as_deref()));
                 let more = amounts(language, alert.amount.as_slice()).pop().or(day);
                 let name = &event.name;
                 (
@@ -101,10 +95,7 @@ impl Alert {
             path,
             title,
             detail,
-            is_severe: matches!(
-                alert.kind,
-                NotReady | DrawWaits | BallotWaits | RefundsFailed
-            ),
+            is_severe: matches!(alert.kind, NotReady | DrawWaits | BallotWaits | RefundsFailed),
         }
     }
 

@@ -50,8 +50,7 @@ impl Dates {
 
     /// `4 to 19 Jun`, or `19 Feb to 14 Mar`.
     pub fn period(self, first: &VenueTime, last: &VenueTime) -> String {
-        let [begin, end] =
-            [first, last].map(|it| self.local(&it.at, it.time_zone.as_deref())[0].civil_date());
+        let [begin, end] = [first, last].map(|it| self.local(&it.at, it.time_zone.as_deref())[0].civil_date());
         let [from, to] = [first, last].map(|it| self.day_of_month(&it.at, it.time_zone.as_deref()));
         if begin == end {
             return to;
@@ -62,9 +61,6 @@ impl Dates {
             .next()
             .filter(|it| it.starts_with(|c: char| c.is_ascii_digit()));
         let day = day.filter(|_| begin.first_of_month() == end.first_of_month());
-        fill(
-            HomeTexts::of(self.language).from_to,
-            &[day.unwrap_or(&from), &to],
-        )
+        fill(HomeTexts::of(self.language).from_to, &[day.unwrap_or(&from), &to])
     }
 }

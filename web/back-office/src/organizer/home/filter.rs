@@ -64,8 +64,7 @@ impl Filter {
         let query = HomeQuery {
             after: text::parse_id(&given.after).map(text::id),
             search: Some(search).filter(|search| !search.is_empty()),
-            period: Some(given.period)
-                .filter(|it| ["upcoming", "past", "all"].contains(&it.as_str())),
+            period: Some(given.period).filter(|it| ["upcoming", "past", "all"].contains(&it.as_str())),
             first_day: day(&given.first_day),
             last_day: day(&given.last_day),
             state: Some(given.state).filter(|it| states.iter().any(|(value, _)| value == it)),
@@ -93,9 +92,7 @@ impl Filter {
             ("list", self.shows_drafts.then_some("drafts")),
             ("chart", self.chart.as_deref()),
         ];
-        fields
-            .into_iter()
-            .filter_map(|(name, value)| Some((name, value?)))
+        fields.into_iter().filter_map(|(name, value)| Some((name, value?)))
     }
 
     fn value(&self, field: &str) -> &str {
@@ -115,14 +112,10 @@ impl Filter {
 
     /// The address of the first page with other values for some parameters. An empty value removes its parameter.
     pub fn path_with(&self, changes: &[(&str, &str)]) -> String {
-        let kept = self
-            .fields()
-            .filter(|(name, _)| changes.iter().all(|it| it.0 != *name));
+        let kept = self.fields().filter(|(name, _)| changes.iter().all(|it| it.0 != *name));
         let mut fields: Vec<(&str, &str)> = kept.collect();
         fields.extend(changes.iter().filter(|(_, value)| !value.is_empty()));
-        let fields = fields
-            .iter()
-            .map(|(name, value)| format!("{name}={}", encode(value)));
+        let fields = fields.iter().map(|(name, value)| format!("{name}={}", encode(value)));
         format!("/organizer?{}", Vec::from_iter(fields).join("&"))
     }
 

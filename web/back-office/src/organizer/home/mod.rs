@@ -152,13 +152,9 @@ pub async fn show(
         };
         let any_event = caller.send(calls::own_events().query(&any_event)).await?;
         let of_event = any_event.events.first();
-        snippet =
-            of_event.map(|it| Snippet::of_events(shop, language, &it.organizer, &it.event_id));
+        snippet = of_event.map(|it| Snippet::of_events(shop, language, &it.organizer, &it.event_id));
     }
-    let created = [
-        (o.dates_published, done.published),
-        (o.dates_drafted, done.drafts),
-    ];
+    let created = [(o.dates_published, done.published), (o.dates_drafted, done.drafts)];
     let created = created.into_iter().filter(|(_, count)| *count > 0);
     let dates = Dates {
         language,
@@ -199,14 +195,8 @@ pub async fn show(
         } else {
             s.live_first
         },
-        drafts: shown_drafts
-            .iter()
-            .map(|it| Draft::of(language, it))
-            .collect(),
-        rows: shown_rows
-            .iter()
-            .map(|it| Row::of(shop, dates, it, &filter))
-            .collect(),
+        drafts: shown_drafts.iter().map(|it| Draft::of(language, it)).collect(),
+        rows: shown_rows.iter().map(|it| Row::of(shop, dates, it, &filter)).collect(),
         total: Total::of(language, &home, &filter),
         next: next.map(|after| filter.next_page(after)),
         has_archive: home.events > 0 && shop.state.has_archive(),

@@ -82,10 +82,7 @@ impl Row {
         let (class, status, detail) = status(dates, row);
         let is_counted = totals.events_not_counted < totals.events;
         let has_sales = totals.tickets > 0 || totals.revenue.iter().any(|it| it.amount != 0);
-        let of_production = [
-            ("production", &*row.production_id),
-            ("period", filter.query.period()),
-        ];
+        let of_production = [("production", &*row.production_id), ("period", filter.query.period())];
         Self {
             path: match row.kind {
                 HomeRowKind::Date | HomeRowKind::Festival => format!("/organizer/events/{id}/live"),
@@ -110,9 +107,7 @@ impl Row {
                 None => String::new(),
             },
             is_of_fullest_day: is_festival && row.gauges.len() > 1,
-            percent: main.map_or(String::new(), |it| {
-                percent(language, it.percent() as u32 * 100)
-            }),
+            percent: main.map_or(String::new(), |it| percent(language, it.percent() as u32 * 100)),
             gauges: if row.gauges.len() > GAUGES_MAX {
                 Vec::from_iter(main.map(Gauge::percent))
             } else {
@@ -164,8 +159,7 @@ fn status(dates: Dates, row: &HomeRow) -> (&'static str, String, String) {
     let language = dates.language;
     let (o, s) = (OrganizerTexts::of(language), HomeTexts::of(language));
     if let Some(live) = &row.live {
-        let waiting =
-            (live.waiting > 0).then(|| fill(s.waiting, &[&number(language, live.waiting)]));
+        let waiting = (live.waiting > 0).then(|| fill(s.waiting, &[&number(language, live.waiting)]));
         let name = live.phase.as_deref().unwrap_or(o.open);
         return ("live", name.to_owned(), waiting.unwrap_or_default());
     }
@@ -175,8 +169,7 @@ fn status(dates: Dates, row: &HomeRow) -> (&'static str, String, String) {
             let since = opens_at
                 .as_deref()
                 .map(|at| fill(s.since, &[&dates.day_of_month(at, zone)]));
-            let paused = (row.dates_paused > 0)
-                .then(|| fill(s.dates_paused, &[&number(language, row.dates_paused)]));
+            let paused = (row.dates_paused > 0).then(|| fill(s.dates_paused, &[&number(language, row.dates_paused)]));
             let detail = paused.or_else(|| scarcity(language, row)).or(since);
             return ("open", o.open.to_owned(), detail.unwrap_or_default());
         }
@@ -204,16 +197,10 @@ fn scarcity(language: Language, row: &HomeRow) -> Option<String> {
     let s = HomeTexts::of(language);
     let fullest = Gauge::fullest(&row.gauges).filter(|it| it.is_nearly_full());
     if let Some((gauge, day)) = fullest.and_then(|it| Some((it, it.day.as_deref()?))) {
-        return Some(fill(
-            s.day_available,
-            &[day, &number(language, gauge.available)],
-        ));
+        return Some(fill(s.day_available, &[day, &number(language, gauge.available)]));
     }
     match row.dates_sold_out {
-        0 => row
-            .tier_sold_out
-            .as_deref()
-            .map(|tier| fill(s.tier_sold_out, &[tier])),
+        0 => row.tier_sold_out.as_deref().map(|tier| fill(s.tier_sold_out, &[tier])),
         count => Some(fill(s.dates_sold_out, &[&number(language, count)])),
     }
 }
@@ -221,18 +208,10 @@ fn scarcity(language: Language, row: &HomeRow) -> Option<String> {
 impl Trend {
     /// `None` without sales on these days.
     fn of(language: Language, by_day: &[u32]) -> Option<Self> {
-        let scale = Scale::new(
-            by_day
-                .iter()
-                .copied()
-                .max()
-                .filter(|most| *most > 0)?
-                .into(),
-        );
+        let scale = Scale::new(by_day.iter().copied().max().filter(|most| *most > 0)?.into());
         let bars = |is_recent: bool| {
             let days = by_day.iter().enumerate();
-            let own = days
-                .map(|(day, sold)| u64::from(*sold) * u64::from((day >= DAYS - WEEK) == is_recent));
+            let own = days.map(|(day, sold)| u64::from(*sold) * u64::from((day >= DAYS - WEEK) == is_recent));
             scale.bars(&Vec::from_iter(own.map(|sold| (0, sold))))
         };
         let week = by_day.iter().rev().take(WEEK).map(|sold| u64::from(*sold));
@@ -249,11 +228,7 @@ impl Draft {
         let o = OrganizerTexts::of(language);
         let changed_at = text::parse_time(&draft.changed_at).unwrap_or_default();
         let changed_at = Time::new(language, changed_at, Show::Short).to_string();
-        let when = when(
-            language,
-            draft.starts_at.as_deref(),
-            draft.time_zone.as_deref(),
-        );
+        let when = when(language, draft.starts_at.as_deref(), draft.time_zone.as_deref());
         let venue = draft.venue.as_deref().unwrap_or_default();
         Self {
             path: format!("/organizer/drafts/{}", draft.draft_id),

@@ -65,11 +65,7 @@ impl Sales {
         };
         let first_day = series.days[0].day_of_month(language, today.year());
         let mut sales = Self {
-            scope: if is_limited {
-                s.your_events
-            } else {
-                s.all_events
-            },
+            scope: if is_limited { s.your_events } else { s.all_events },
             period: fill(s.until_today, &[&first_day, &now.clock(language)]),
             sum: String::new(),
             figures: Vec::new(),
@@ -87,25 +83,16 @@ impl Sales {
         let tickets = number(language, sum(&home.tickets).unsigned_abs());
         let of_tickets = Figure::new("", tickets.clone(), &fill(s.tickets_after, &[&tickets]));
         let of_revenue = |it: &DailySales| {
-            let amount = signed(
-                language,
-                sum(it),
-                it.currency.as_deref().unwrap_or_default(),
-            );
+            let amount = signed(language, sum(it), it.currency.as_deref().unwrap_or_default());
             Figure::new("", amount, s.revenue_after)
         };
         // The headline has the series that the chart shows, and the figures begin with the others.
-        let others = home
-            .revenue
-            .iter()
-            .filter(|it| it.currency != series.sales.currency);
+        let others = home.revenue.iter().filter(|it| it.currency != series.sales.currency);
         sales.figures.extend(shown.map(|_| of_tickets));
         sales.figures.extend(others.map(of_revenue));
         sales.figures.extend(series.change());
         let last = series.sales.days.last().copied().unwrap_or(0);
-        sales
-            .figures
-            .push(Figure::new("", series.value(last), s.today));
+        sales.figures.push(Figure::new("", series.value(last), s.today));
         sales.sum = series.value_with_unit(sum(series.sales));
         sales.views = views(language, home, filter, series.sales);
         sales.days = series.in_words();
@@ -117,11 +104,7 @@ impl Sales {
 impl Figure {
     fn new(class: &'static str, value: String, label: &str) -> Self {
         let label = label.to_owned();
-        Self {
-            class,
-            value,
-            label,
-        }
+        Self { class, value, label }
     }
 }
 
@@ -143,11 +126,7 @@ fn views(language: Language, home: &HomeView, filter: &Filter, shown: &DailySale
     if home.revenue.is_empty() {
         Vec::new()
     } else {
-        home.revenue
-            .iter()
-            .chain([&home.tickets])
-            .map(link)
-            .collect()
+        home.revenue.iter().chain([&home.tickets]).map(link).collect()
     }
 }
 
@@ -162,10 +141,7 @@ impl Series<'_> {
     fn value_with_unit(&self, value: i64) -> String {
         match &self.sales.currency {
             Some(_) => self.value(value),
-            None => fill(
-                HomeTexts::of(self.language).count_of_tickets,
-                &[&self.value(value)],
-            ),
+            None => fill(HomeTexts::of(self.language).count_of_tickets, &[&self.value(value)]),
         }
     }
 
@@ -205,18 +181,8 @@ impl Series<'_> {
     }
 
     fn in_words(&self) -> Vec<String> {
-        let days = self
-            .days
-            .iter()
-            .zip(&self.sales.days)
-            .filter(|(_, value)| **value != 0);
-        let days = days.map(|(day, value)| {
-            format!(
-                "{}: {}",
-                day.day(self.language),
-                self.value_with_unit(*value)
-            )
-        });
+        let days = self.days.iter().zip(&self.sales.days).filter(|(_, value)| **value != 0);
+        let days = days.map(|(day, value)| format!("{}: {}", day.day(self.language), self.value_with_unit(*value)));
         days.collect()
     }
 
@@ -255,8 +221,7 @@ impl Series<'_> {
             y: 100.0,
         };
         let mondays = self.days.iter().enumerate().take(DAYS - 3).skip(1);
-        let mondays =
-            mondays.filter(|(_, day)| day.civil_date().weekday().to_monday_zero_offset() == 0);
+        let mondays = mondays.filter(|(_, day)| day.civil_date().weekday().to_monday_zero_offset() == 0);
         for (number, (index, day)) in mondays.enumerate() {
             let is_kept = number % 2 == 0 && index < DAYS - 6;
             let class = if !is_kept {
@@ -281,10 +246,7 @@ impl Series<'_> {
                 (left, ["note before if-wide", "note before if-narrow"])
             };
             let name = shortened(&peak.name, WIDE_LABEL_CHARS);
-            let phase = peak
-                .phase
-                .as_deref()
-                .map(|it| shortened(it, WIDE_LABEL_CHARS));
+            let phase = peak.phase.as_deref().map(|it| shortened(it, WIDE_LABEL_CHARS));
             let more = phase.as_ref().map_or(String::new(), |it| format!(", {it}"));
             chart.label(wide, Point { x, y }, &name, &more);
             chart.label(

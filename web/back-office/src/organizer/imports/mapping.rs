@@ -2,8 +2,7 @@
 
 use api_types::batches::TICKETS_PER_GUEST_MAX;
 use api_types::imports::{
-    ColumnMeaning, FindingCode, ImportQuery, ListPreview, PreviewColumn, PreviewParty,
-    PreviewStatus,
+    ColumnMeaning, FindingCode, ImportQuery, ListPreview, PreviewColumn, PreviewParty, PreviewStatus,
 };
 use locale::format::{fill, number};
 use web::shop::Language;
@@ -112,9 +111,7 @@ impl Mapping {
         for (at, of_list) in (1..).zip(&preview.columns) {
             let select = column(i, meanings, at, of_list);
             for (index, value) in of_list.statuses.iter().enumerate() {
-                mapping
-                    .statuses
-                    .push(status(language, &select.label, at, index, value));
+                mapping.statuses.push(status(language, &select.label, at, index, value));
             }
             if of_list.is_unclear {
                 mapping.unclear.push(select);
@@ -168,22 +165,9 @@ fn about_event(i: &ImportTexts, query: &ImportQuery, preview: &ListPreview) -> V
 
 fn sheet(i: &ImportTexts, query: &ImportQuery, preview: &ListPreview) -> Option<Select> {
     let is_open = asks(preview, FindingCode::SheetAmbiguous);
-    let option = |(at, name): (usize, &String)| {
-        (
-            at.to_string(),
-            name.clone(),
-            at == preview.sheet && !is_open,
-        )
-    };
+    let option = |(at, name): (usize, &String)| (at.to_string(), name.clone(), at == preview.sheet && !is_open);
     let options = (1..).zip(&preview.sheets).map(option);
-    (preview.sheets.len() > 1).then(|| {
-        Select::new(
-            "sheet".into(),
-            i.sheet.into(),
-            query.sheet.is_some(),
-            options,
-        )
-    })
+    (preview.sheets.len() > 1).then(|| Select::new("sheet".into(), i.sheet.into(), query.sheet.is_some(), options))
 }
 
 fn header(i: &ImportTexts, query: &ImportQuery, preview: &ListPreview) -> Select {
@@ -205,12 +189,7 @@ fn header(i: &ImportTexts, query: &ImportQuery, preview: &ListPreview) -> Select
     )
 }
 
-fn column(
-    i: &ImportTexts,
-    meanings: &[ColumnMeaning],
-    at: usize,
-    column: &PreviewColumn,
-) -> Select {
+fn column(i: &ImportTexts, meanings: &[ColumnMeaning], at: usize, column: &PreviewColumn) -> Select {
     let label = match &*column.heading {
         "" => fill(i.column, &[&at.to_string()]),
         heading => heading.to_owned(),
@@ -229,13 +208,7 @@ fn column(
     }
 }
 
-fn status(
-    language: Language,
-    heading: &str,
-    column: usize,
-    index: usize,
-    status: &PreviewStatus,
-) -> Select {
+fn status(language: Language, heading: &str, column: usize, index: usize, status: &PreviewStatus) -> Select {
     let i = ImportTexts::of(language);
     // The API puts these words before a value, unless they are part of the cell.
     let after = |word| {
@@ -253,19 +226,15 @@ fn status(
         "struck" => i.struck_cell,
         _ => &status.text,
     };
-    let options =
-        [("valid", i.valid, true), ("void", i.void, false)].map(|(list, label, is_valid)| {
-            let value = format!("{list}:{column}:{}", status.value);
-            (
-                value,
-                label.to_owned(),
-                status.is_valid == Some(is_valid) && !status.is_assumed,
-            )
-        });
-    let (name, label) = (
-        format!("status-{column}-{index}"),
-        format!("{heading}: {text}"),
-    );
+    let options = [("valid", i.valid, true), ("void", i.void, false)].map(|(list, label, is_valid)| {
+        let value = format!("{list}:{column}:{}", status.value);
+        (
+            value,
+            label.to_owned(),
+            status.is_valid == Some(is_valid) && !status.is_assumed,
+        )
+    });
+    let (name, label) = (format!("status-{column}-{index}"), format!("{heading}: {text}"));
     Select {
         hint: match line {
             Some(line) => fill(i.line, &[line]),
@@ -278,11 +247,7 @@ fn status(
 fn party(index: usize, party: &PreviewParty) -> Select {
     let options = (0..=TICKETS_PER_GUEST_MAX).map(|count| {
         let value = format!("tickets:{count}:{}", party.value);
-        (
-            value,
-            count.to_string(),
-            party.tickets.map(usize::from) == Some(count),
-        )
+        (value, count.to_string(), party.tickets.map(usize::from) == Some(count))
     });
     Select::new(format!("party-{index}"), party.text.clone(), true, options)
 }

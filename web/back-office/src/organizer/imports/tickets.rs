@@ -12,8 +12,7 @@ use bytes::Bytes;
 use locale::format::{fill, number};
 use web::shop::texts::problem_text;
 use web::shop::{
-    Failure, Form, Frame, Id, Language, PageResult, Refusal, Visitor, form_status, private_html,
-    private_html_with,
+    Failure, Form, Frame, Id, Language, PageResult, Refusal, Visitor, form_status, private_html, private_html_with,
 };
 
 use super::findings::{obstacles, sentences};
@@ -54,10 +53,7 @@ impl ImportPage {
             event_id: Some(id.clone()),
             door: None,
         };
-        let event = visitor
-            .person()?
-            .send(calls::gate_event().query(&query))
-            .await?;
+        let event = visitor.person()?.send(calls::gate_event().query(&query)).await?;
         let i = ImportTexts::of(visitor.language);
         let frame = visitor.frame(i.title);
         if !frame.may("sale") {
@@ -150,10 +146,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, request: Request) ->
     let upload = Upload::read(visitor, &form, request, LIST, &page.id).await?;
     page.input = upload.input;
     if page.input.is("action", "delete") {
-        visitor
-            .person()?
-            .send(calls::imported_tickets_delete(&page.id))
-            .await?;
+        visitor.person()?.send(calls::imported_tickets_delete(&page.id)).await?;
         (page.has_tickets, page.message) = (false, page.i.deleted.to_owned());
     } else if let Some(file) = upload.file {
         page.submit(visitor, file).await?;

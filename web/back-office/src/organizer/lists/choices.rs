@@ -42,12 +42,7 @@ impl Dates {
 
 impl Select {
     /// Values with their texts. A value in `input` that is not among them is forgotten.
-    pub fn new(
-        input: &mut FormState,
-        name: &'static str,
-        label: &'static str,
-        choices: Vec<(String, String)>,
-    ) -> Self {
+    pub fn new(input: &mut FormState, name: &'static str, label: &'static str, choices: Vec<(String, String)>) -> Self {
         let chosen = input.get(name).to_owned();
         if !choices.iter().any(|(value, _)| *value == chosen) {
             input.set(name, "");
@@ -64,12 +59,7 @@ impl Select {
         }
     }
 
-    pub fn of_names(
-        input: &mut FormState,
-        name: &'static str,
-        label: &'static str,
-        names: Vec<String>,
-    ) -> Self {
+    pub fn of_names(input: &mut FormState, name: &'static str, label: &'static str, names: Vec<String>) -> Self {
         let choices = names.into_iter().map(|name| (name.clone(), name));
         Self::new(input, name, label, choices.collect())
     }
@@ -78,12 +68,7 @@ impl Select {
 /// The days of the event, if it has several.
 pub fn days(l: &ListTexts, event: &EventView, input: &mut FormState) -> Option<Select> {
     let days = event.days.iter().filter(|_| event.days.len() > 1);
-    let select = Select::of_names(
-        input,
-        "day",
-        l.day,
-        days.map(|it| it.name.clone()).collect(),
-    );
+    let select = Select::of_names(input, "day", l.day, days.map(|it| it.name.clone()).collect());
     (!select.choices.is_empty()).then_some(select)
 }
 

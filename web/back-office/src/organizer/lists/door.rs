@@ -68,18 +68,13 @@ pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
     let (lines, message) = match caller.send(call).await {
         Ok(list) => {
             let lines = lines(language, &list);
-            let [first, all] =
-                [lines.len() as u64, list.count].map(|count| number(language, count));
+            let [first, all] = [lines.len() as u64, list.count].map(|count| number(language, count));
             let is_cut = (lines.len() as u64) < list.count;
             let message = is_cut.then(|| fill(l.too_many, &[&first, &all]));
             (lines, message.unwrap_or_default())
         }
-        Err(refusal) if refusal.text("field") == Some("order") => {
-            (Vec::new(), l.too_many_names.to_owned())
-        }
-        Err(refusal) if refusal.text("field") == Some("day") => {
-            (Vec::new(), l.day_unknown.to_owned())
-        }
+        Err(refusal) if refusal.text("field") == Some("order") => (Vec::new(), l.too_many_names.to_owned()),
+        Err(refusal) if refusal.text("field") == Some("day") => (Vec::new(), l.day_unknown.to_owned()),
         Err(refusal) => return Err(failure(refusal)),
     };
     let unpaid = caller.send(calls::reservations_list(&id)).await?;
@@ -106,16 +101,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
 
 fn lines(language: Language, list: &ListView) -> Vec<Line> {
     let column = |id: &str| list.columns.iter().position(|column| column.id == id);
-    let columns = [
-        "name",
-        "block",
-        "row",
-        "seat",
-        "ticket_type",
-        "order",
-        "came_at",
-    ]
-    .map(column);
+    let columns = ["name", "block", "row", "seat", "ticket_type", "order", "came_at"].map(column);
     let line = |cells: &Vec<Value>| {
         let text = |at: usize, kind: &str| {
             let cell = columns[at].and_then(|column| cells.get(column));
@@ -125,11 +111,7 @@ fn lines(language: Language, list: &ListView) -> Vec<Line> {
         let came = text(6, "time");
         Line {
             name: text(0, "text"),
-            place: place
-                .join(" ")
-                .split_whitespace()
-                .collect::<Vec<_>>()
-                .join(" "),
+            place: place.join(" ").split_whitespace().collect::<Vec<_>>().join(" "),
             ticket_type: text(4, "text"),
             order: text(5, "text"),
             came: came

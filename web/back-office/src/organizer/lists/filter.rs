@@ -42,10 +42,7 @@ pub fn remembered(cookies: Cookies, headers: &HeaderMap, caller: &Caller) -> For
         let (owner, query) = cookies.read(headers, COOKIE)?.split_once('.')?;
         let is_own = owner == person(caller.token.as_deref()?);
         let query = URL_SAFE_NO_PAD.decode(query).ok().filter(|_| is_own)?;
-        Some(query_fields(&format!(
-            "?{}",
-            String::from_utf8(query).ok()?
-        )))
+        Some(query_fields(&format!("?{}", String::from_utf8(query).ok()?)))
     };
     read().unwrap_or_default()
 }

@@ -9,8 +9,8 @@ use locale::format::{fill, known};
 use web::shop::format::{Show, Time, number};
 use web::shop::frame::Refresh;
 use web::shop::{
-    Caller, Failure, Form, Frame, Id, Language, PageResult, Refusal, Shop, Visitor, invalid_form,
-    private_html, redirect,
+    Caller, Failure, Form, Frame, Id, Language, PageResult, Refusal, Shop, Visitor, invalid_form, private_html,
+    redirect,
 };
 
 use super::choices::{self, Dates, Select};
@@ -77,10 +77,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id) -> PageResult {
 
 pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let caller = visitor.person()?;
-    let (action, mut page) = (
-        form.get("action"),
-        LettersPage::read(visitor, &id, &form, "").await?,
-    );
+    let (action, mut page) = (form.get("action"), LettersPage::read(visitor, &id, &form, "").await?);
     let answer = match action {
         "edit" => return Ok(private_html(&page)),
         "check" => page.post(caller, true, "").await,
@@ -90,9 +87,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     match answer {
         Ok(letter) if action == "send" => {
             let letter = letter.letter_id.unwrap_or_default();
-            Ok(redirect(&format!(
-                "/organizer/events/{id}/letters?letter={letter}"
-            )))
+            Ok(redirect(&format!("/organizer/events/{id}/letters?letter={letter}")))
         }
         Ok(letter) => {
             page.preview = Some(Preview::new(visitor.language, letter));
@@ -116,12 +111,8 @@ impl LettersPage {
         let mut input = FormState::of(form);
         let chosen = form.list("event");
         let is_latest = |letter: &LetterView| letter.letter_id.as_deref() == Some(latest);
-        let (latest, earlier): (Vec<LetterView>, Vec<LetterView>) =
-            sent.letters.into_iter().partition(is_latest);
-        let latest = latest
-            .into_iter()
-            .next()
-            .map(|letter| Sent::new(language, letter));
+        let (latest, earlier): (Vec<LetterView>, Vec<LetterView>) = sent.letters.into_iter().partition(is_latest);
+        let latest = latest.into_iter().next().map(|letter| Sent::new(language, letter));
         let mut frame = visitor.frame(t.letters);
         let has_mailbox = visitor.shop.config.dev_mailbox;
         if !has_mailbox && latest.as_ref().is_some_and(|letter| !letter.is_over) {
@@ -151,10 +142,7 @@ impl LettersPage {
             input,
             preview: None,
             latest,
-            earlier: earlier
-                .into_iter()
-                .map(|letter| Sent::new(language, letter))
-                .collect(),
+            earlier: earlier.into_iter().map(|letter| Sent::new(language, letter)).collect(),
             message: "",
         })
     }
@@ -205,9 +193,7 @@ impl Preview {
                 0 => String::new(),
                 _ => fill(t.people, &[&count]),
             },
-            day: letter
-                .day
-                .map_or(String::new(), |day| fill(t.only_day, &[&day])),
+            day: letter.day.map_or(String::new(), |day| fill(t.only_day, &[&day])),
         }
     }
 }
@@ -217,10 +203,7 @@ impl Sent {
         let t = LetterTexts::of(language);
         let count = |count: u32| number(language, count.into());
         let at = letter.at.as_deref().and_then(text::parse_time);
-        let mut words = vec![fill(
-            t.progress,
-            &[&count(letter.sent), &count(letter.people)],
-        )];
+        let mut words = vec![fill(t.progress, &[&count(letter.sent), &count(letter.people)])];
         if letter.missed > 0 {
             words.push(fill(t.missed, &[&count(letter.missed)]));
         }
@@ -228,9 +211,7 @@ impl Sent {
         let done = letter.sent + letter.missed;
         Self {
             subject: letter.subject,
-            at: at.map_or(String::new(), |at| {
-                Time::new(language, at, Show::Short).to_string()
-            }),
+            at: at.map_or(String::new(), |at| Time::new(language, at, Show::Short).to_string()),
             words,
             is_over: done >= letter.people,
             people: letter.people.max(1),

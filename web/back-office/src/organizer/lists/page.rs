@@ -76,12 +76,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id, headers: HeaderMap) -> PageResu
 }
 
 impl ListsPage {
-    async fn read(
-        visitor: &Visitor,
-        id: &str,
-        mut input: FormState,
-        chosen: &[String],
-    ) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: &str, mut input: FormState, chosen: &[String]) -> Result<Self, Failure> {
         let (caller, language) = (visitor.person()?, visitor.language);
         let l = ListTexts::of(language);
         require_own(caller, id).await?;
@@ -123,27 +118,18 @@ impl ListsPage {
             },
         };
         let names = [l.attendees, l.orders, l.sales, l.journal, l.answers];
-        let tabs = LISTS.into_iter().zip(names).map(|(known, name)| {
-            (
-                name,
-                filter::page_query(known, &used, &input),
-                known == list,
-            )
-        });
-        let has_questions = event
-            .about
-            .questions
-            .as_ref()
-            .is_some_and(|all| !all.is_empty());
+        let tabs = LISTS
+            .into_iter()
+            .zip(names)
+            .map(|(known, name)| (name, filter::page_query(known, &used, &input), known == list));
+        let has_questions = event.about.questions.as_ref().is_some_and(|all| !all.is_empty());
         Ok(Self {
             frame: visitor.frame(l.lists),
             o: OrganizerTexts::of(language),
             l,
             id: event.event_id.clone(),
             list,
-            tabs: tabs
-                .filter(|(name, ..)| has_questions || *name != l.answers)
-                .collect(),
+            tabs: tabs.filter(|(name, ..)| has_questions || *name != l.answers).collect(),
             selects,
             is_filtered: filter::page_query(list, &used, &input).contains('&'),
             query: filter::page_query(list, &used, &input),

@@ -2,9 +2,7 @@
 //! `/tour/settlement` has all nights of the event's tour.
 
 use api_types::client::calls;
-use api_types::event_settlement::{
-    EventSettlementQuery, NewSettlementRecipients, SettlementRecipientsQuery,
-};
+use api_types::event_settlement::{EventSettlementQuery, NewSettlementRecipients, SettlementRecipientsQuery};
 use api_types::problem::Code;
 use askama::Template;
 use back_office::event_settlement::sheet::{Row, Sheet, Table};
@@ -13,9 +11,7 @@ use serde::Deserialize;
 use web::shop::categories::letter;
 use web::shop::render::private_file;
 use web::shop::texts::fill;
-use web::shop::{
-    Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect,
-};
+use web::shop::{Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect};
 
 use super::failure;
 use crate::organizer::form_state::FormState;
@@ -54,16 +50,13 @@ pub struct FileQuery {
 
 impl SettlementPage {
     async fn read(visitor: &Visitor, id: &str, is_tour: bool) -> Result<Self, Failure> {
-        let (caller, language, tour) =
-            (visitor.person()?, visitor.language, is_tour.then_some(true));
+        let (caller, language, tour) = (visitor.person()?, visitor.language, is_tour.then_some(true));
         let house = of_event(caller, id).await.map_err(failure)?;
         let query = EventSettlementQuery {
             tour,
             ..EventSettlementQuery::default()
         };
-        let view = caller
-            .send(calls::event_settlement(id).query(&query))
-            .await?;
+        let view = caller.send(calls::event_settlement(id).query(&query)).await?;
         let (mut version, mut input) = (None, FormState::default());
         if may(&house, "house") {
             let call = calls::settlement_recipients(id).query(&SettlementRecipientsQuery { tour });
@@ -98,21 +91,14 @@ impl SettlementPage {
     }
 }
 
-pub async fn show<const IS_TOUR: bool>(
-    visitor: &Visitor,
-    Id(id): Id,
-    Params(query): Params<PageQuery>,
-) -> PageResult {
+pub async fn show<const IS_TOUR: bool>(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
     let page = SettlementPage::read(visitor, &id, IS_TOUR).await?;
     let is_saved = query.saved;
     Ok(private_html(&SettlementPage { is_saved, ..page }))
 }
 
 pub async fn save<const IS_TOUR: bool>(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
-    let (s, mut input) = (
-        SettlementPageTexts::of(visitor.language),
-        FormState::of(&form),
-    );
+    let (s, mut input) = (SettlementPageTexts::of(visitor.language), FormState::of(&form));
     // Mail programs copy addresses with their names, as in `Ann Lee <ann@example.com>`.
     let parts = form.get("emails").split([',', ';', '\n']);
     let parts = parts.flat_map(|it| match it.matches('@').count() {
@@ -120,25 +106,19 @@ pub async fn save<const IS_TOUR: bool>(visitor: &Visitor, form: Form, Id(id): Id
         _ => it.split_whitespace().collect(),
     });
     let request = NewSettlementRecipients {
-        emails: parts
-            .filter(|it| !it.is_empty())
-            .map(str::to_owned)
-            .collect(),
+        emails: parts.filter(|it| !it.is_empty()).map(str::to_owned).collect(),
         language: Some(visitor.language.code().to_owned()),
         expected_version: form.expected_version(),
     };
     let tour = IS_TOUR.then_some(true);
-    let call =
-        calls::settlement_recipients_set(&id, &request).query(&SettlementRecipientsQuery { tour });
+    let call = calls::settlement_recipients_set(&id, &request).query(&SettlementRecipientsQuery { tour });
     let Err(refusal) = visitor.person()?.send(call).await else {
         let tour = if IS_TOUR { "/tour" } else { "" };
         return Ok(redirect(&format!(
             "/organizer/events/{id}{tour}/settlement?saved=true#emails"
         )));
     };
-    let wrong = refusal
-        .count("index")
-        .and_then(|at| request.emails.get(at as usize));
+    let wrong = refusal.count("index").and_then(|at| request.emails.get(at as usize));
     match wrong {
         Some(typed) if refusal.count("settlements_max").is_some() => {
             let max = ENTRIES_PER_MAILBOX_MAX.to_string();
@@ -153,11 +133,7 @@ pub async fn save<const IS_TOUR: bool>(visitor: &Visitor, form: Form, Id(id): Id
     }
     let page = SettlementPage::read(visitor, &id, IS_TOUR).await?;
     let version = page.version.or(request.expected_version);
-    Ok(invalid_form(&SettlementPage {
-        version,
-        input,
-        ..page
-    }))
+    Ok(invalid_form(&SettlementPage { version, input, ..page }))
 }
 
 pub async fn file(visitor: &Visitor, Id(id): Id, Params(query): Params<FileQuery>) -> PageResult {

@@ -11,19 +11,14 @@ use serde_json::json;
 use web::shop::own_path::encode;
 use web::shop::texts::fill;
 use web::shop::visitor::source::PARAMETER;
-use web::shop::{
-    Failure, Form, Frame, Id, Language, PageResult, Visitor, private_html, private_html_with,
-    redirect,
-};
+use web::shop::{Failure, Form, Frame, Id, Language, PageResult, Visitor, private_html, private_html_with, redirect};
 
 use super::failure;
 use super::page::Table;
 use crate::organizer::form_state::FormState;
 use crate::organizer::houses::{caller_at, may, of_event};
 use crate::organizer::live::tour;
-use crate::texts::{
-    ListTexts, LiveTexts, OrganizerTexts, SnippetTexts, SourceTexts, TourLiveTexts,
-};
+use crate::texts::{ListTexts, LiveTexts, OrganizerTexts, SnippetTexts, SourceTexts, TourLiveTexts};
 
 /// More than an event can have.
 const LINES: usize = 10_000;
@@ -91,12 +86,7 @@ fn tour_table(language: Language, tour: &LiveTour) -> Table {
 }
 
 impl SourcesPage {
-    async fn read(
-        visitor: &Visitor,
-        id: &str,
-        scope: Scope,
-        input: FormState,
-    ) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: &str, scope: Scope, input: FormState) -> Result<Self, Failure> {
         let (caller, language) = (visitor.person()?, visitor.language);
         let s = SourceTexts::of(language);
         let house = of_event(caller, id).await.map_err(failure)?;
@@ -125,10 +115,7 @@ impl SourcesPage {
             let list = format!("{address}/?organizer={}&{field}", event.organizer);
             Link {
                 name: name.clone(),
-                targets: [
-                    (s.to_event, format!("{address}{path}?{field}")),
-                    (s.to_events, list),
-                ],
+                targets: [(s.to_event, format!("{address}{path}?{field}")), (s.to_events, list)],
             }
         };
         Ok(Self {
@@ -141,8 +128,7 @@ impl SourcesPage {
             path: scope.path(id),
             tour_note,
             reports,
-            csv: (scope == Scope::Event && may(&house, "orders"))
-                .then(|| language.compatible().code()),
+            csv: (scope == Scope::Event && may(&house, "orders")).then(|| language.compatible().code()),
             links: house.tracking_links.iter().map(link).collect(),
             may_change: may(&house, "sale") && !house.limited,
             input,

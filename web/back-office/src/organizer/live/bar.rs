@@ -13,11 +13,7 @@ pub struct Bar {
 }
 
 impl Bar {
-    pub fn new(
-        whole: u64,
-        parts: impl IntoIterator<Item = (&'static str, u64)>,
-        limit: Option<u8>,
-    ) -> Self {
+    pub fn new(whole: u64, parts: impl IntoIterator<Item = (&'static str, u64)>, limit: Option<u8>) -> Self {
         let percent = |count: u64| format!("{:.1}", 100.0 * count as f64 / whole.max(1) as f64);
         let (mut shown, mut before) = (Vec::new(), 0);
         for (class, count) in parts {
@@ -27,9 +23,6 @@ impl Bar {
                 before += count;
             }
         }
-        Self {
-            parts: shown,
-            limit,
-        }
+        Self { parts: shown, limit }
     }
 }

@@ -40,12 +40,7 @@ pub struct Switch {
 }
 
 impl Switch {
-    pub fn new(
-        language: Language,
-        target: &Target,
-        action: &'static str,
-        label: &'static str,
-    ) -> Self {
+    pub fn new(language: Language, target: &Target, action: &'static str, label: &'static str) -> Self {
         Self {
             o: OrganizerTexts::of(language),
             target: target.clone(),
@@ -107,10 +102,7 @@ pub struct MessageBox {
 
 impl MessageBox {
     /// `None` without a waiting room. Of several messages, it shows the first.
-    pub fn of<'a>(
-        times: &Times<'_>,
-        queues: impl IntoIterator<Item = &'a LiveQueueView>,
-    ) -> Option<Self> {
+    pub fn of<'a>(times: &Times<'_>, queues: impl IntoIterator<Item = &'a LiveQueueView>) -> Option<Self> {
         let mut queues = queues.into_iter().peekable();
         queues.peek()?;
         let shown = queues.find_map(|it| it.message.as_ref()).map(|message| {
@@ -135,27 +127,17 @@ pub async fn set_rate<T, Saved: Future<Output = Result<T, Refusal>>>(
         return Ok(input);
     };
     if u64::from(rate) > input.get("unasked").parse().unwrap_or(rate::MOST) {
-        let (l, typed) = (
-            LiveTexts::of(visitor.language),
-            number(visitor.language, rate.into()),
-        );
+        let (l, typed) = (LiveTexts::of(visitor.language), number(visitor.language, rate.into()));
         input.refuse("rate", fill(l.rate_question, &[&typed]));
         input.set("unasked", rate.to_string());
     }
-    let why = |refusal: &Refusal| {
-        (refusal.text("field") == Some("admit_per_minute")).then_some(("rate", o.rate_high))
-    };
+    let why = |refusal: &Refusal| (refusal.text("field") == Some("admit_per_minute")).then_some(("rate", o.rate_high));
     input.submit(save(rate), why).await?;
     Ok(input)
 }
 
 /// Handles the actions `message` and `remove_message`. The result has a fault if the text was refused.
-pub async fn set_message(
-    visitor: &Visitor,
-    form: &Form,
-    room: &str,
-    whole_tour: bool,
-) -> Result<FormState, Failure> {
+pub async fn set_message(visitor: &Visitor, form: &Form, room: &str, whole_tour: bool) -> Result<FormState, Failure> {
     let (l, mut input) = (LiveTexts::of(visitor.language), FormState::of(form));
     let mut request = QueueMessageRequest {
         text: String::new(),
@@ -168,12 +150,8 @@ pub async fn set_message(
             input.refuse("text", l.no_message);
         }
     }
-    let sent = visitor
-        .person()?
-        .send(calls::queue_message_set(room, &request));
-    let why = |refusal: &Refusal| {
-        (refusal.text("field") == Some("text")).then_some(("text", l.no_message))
-    };
+    let sent = visitor.person()?.send(calls::queue_message_set(room, &request));
+    let why = |refusal: &Refusal| (refusal.text("field") == Some("text")).then_some(("text", l.no_message));
     input.submit(sent, why).await?;
     Ok(input)
 }

@@ -80,11 +80,7 @@ impl Request<'_> {
 
 impl Groups {
     /// `None` if the waiting room has no groups, and if this request leaves them out. `phase` is the name of a sale phase.
-    pub async fn read(
-        request: &Request<'_>,
-        room: &str,
-        phase: Option<&str>,
-    ) -> Result<Option<Self>, Failure> {
+    pub async fn read(request: &Request<'_>, room: &str, phase: Option<&str>) -> Result<Option<Self>, Failure> {
         let (language, query) = (request.visitor.language, request.query);
         if query.refresh && !query.slow {
             return Ok(None);
@@ -98,9 +94,8 @@ impl Groups {
             list => list?,
         };
         let (g, kept_min) = (QueueGroupTexts::of(language), list.kept_min.to_string());
-        let is_confirmed = |it: &QueueGroup| {
-            it.is_exempt && query.room == room && it.domain.as_ref() == Some(&query.exempted)
-        };
+        let is_confirmed =
+            |it: &QueueGroup| it.is_exempt && query.room == room && it.domain.as_ref() == Some(&query.exempted);
         let line = |group| Line::of(language, group, list.is_roster_open);
         let large = list.groups.iter().filter(|it| it.entries >= PEOPLE_MIN);
         let largest = large.take(DOMAINS_MAX).map(|group| {
@@ -126,8 +121,7 @@ impl Groups {
             } else {
                 g.none_moved.to_owned()
             },
-            confirmation: (list.groups.iter().any(is_confirmed))
-                .then(|| fill(g.exempted, &[&query.exempted])),
+            confirmation: (list.groups.iter().any(is_confirmed)).then(|| fill(g.exempted, &[&query.exempted])),
             input: if request.input.is("room", room) {
                 request.input.clone()
             } else {
@@ -141,8 +135,7 @@ impl Line {
     fn of(language: Language, group: &QueueGroup, is_roster_open: bool) -> Self {
         let g = QueueGroupTexts::of(language);
         let moved = group.entries.saturating_sub(group.kept);
-        let [entries, kept, moved] =
-            [group.entries, group.kept, moved].map(|it| number(language, it));
+        let [entries, kept, moved] = [group.entries, group.kept, moved].map(|it| number(language, it));
         Self {
             domain: group.domain.clone(),
             figures: match (group.is_exempt, is_roster_open) {

@@ -40,10 +40,7 @@ pub fn headline(times: &Times<'_>, live: &LiveSale, festival: Option<&Festival>)
             let at = parse(&live.opens_at);
             fill(l.opens, &[&times.date(at), &times.clock(at)])
         }
-        (SaleState::Paused, ..) => paused(
-            times,
-            live.queue.as_ref().filter(|_| !sells_in_phases(live)),
-        ),
+        (SaleState::Paused, ..) => paused(times, live.queue.as_ref().filter(|_| !sells_in_phases(live))),
         (.., Some(festival)) => festival.headline.clone(),
         (SaleState::Open, Some(span), _) => fill(l.sells_out, &[&times.middle(span)]),
         (SaleState::SoldOut, ..) => o.sold_out.to_owned(),

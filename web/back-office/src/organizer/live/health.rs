@@ -112,12 +112,7 @@ pub struct Alert {
 
 impl Alert {
     /// `event` is the id of the page's event, and `switch` the control of the sale or phase that is running.
-    pub fn of(
-        times: &Times<'_>,
-        event: &str,
-        health: Option<&SaleHealth>,
-        switch: Option<&Switch>,
-    ) -> Self {
+    pub fn of(times: &Times<'_>, event: &str, health: Option<&SaleHealth>, switch: Option<&Switch>) -> Self {
         let Some((health, trouble)) = health.and_then(|it| Some((it, it.trouble.as_ref()?))) else {
             return Self::default();
         };
@@ -130,8 +125,7 @@ impl Alert {
                 (l.cause_node, evidence, l.advice_node)
             }
             TroubleCause::DeclinedPayments => {
-                let [declined, all] =
-                    [0, trouble.authorized].map(|it| count(trouble.declined + it));
+                let [declined, all] = [0, trouble.authorized].map(|it| count(trouble.declined + it));
                 let evidence = fill(l.were_declined, &[&declined, &all]);
                 (l.cause_payments, evidence, l.advice_payments)
             }
@@ -151,10 +145,7 @@ impl Alert {
         };
         let reason = trouble.decline_reason.as_deref();
         let reason = reason.map(|it| fill(l.decline_reason, &[it]));
-        let provider = trouble
-            .provider
-            .as_deref()
-            .and_then(payments::find_provider);
+        let provider = trouble.provider.as_deref().and_then(payments::find_provider);
         Self {
             headline: Some(headline(times, health, trouble)),
             cause,
@@ -176,9 +167,7 @@ fn headline(times: &Times<'_>, health: &SaleHealth, trouble: &Trouble) -> String
     let l = LiveTexts::of(times.language);
     let minutes = times.now.since_ms(parse(&trouble.unpaid_since)) / MINUTE_MS;
     match (trouble.is_stalled, trouble.cause) {
-        (true, _) if minutes >= UNPAID_MINUTES_MIN => {
-            fill(l.nobody_paid, &[&number(times.language, minutes)])
-        }
+        (true, _) if minutes >= UNPAID_MINUTES_MIN => fill(l.nobody_paid, &[&number(times.language, minutes)]),
         (true, _) if health.paid == 0 => l.none_paid.to_owned(),
         (true, _) => l.few_paid.to_owned(),
         (false, TroubleCause::FailedNode) => l.node_failed.to_owned(),

@@ -53,10 +53,7 @@ impl Message {
                 let (page, room) = (live_path(concerned, phase), phase.unwrap_or(concerned));
                 (format!("{page}#groups-{room}"), l.see_groups)
             }
-            (AttentionKind::SuspiciousOrders, _) => (
-                format!("/organizer/events/{concerned}/review"),
-                l.see_review,
-            ),
+            (AttentionKind::SuspiciousOrders, _) => (format!("/organizer/events/{concerned}/review"), l.see_review),
             (_, Some(order)) => {
                 let link = match attention.count {
                     1 => l.see_order,

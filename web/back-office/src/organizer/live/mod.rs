@@ -40,9 +40,7 @@ use askama::Template;
 use locale::format::{fill, price};
 use serde::Deserialize;
 use web::shop::format::number;
-use web::shop::{
-    Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect,
-};
+use web::shop::{Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect};
 
 use self::festival::{Festival, Range};
 use self::groups::{Changed, Groups, GroupsQuery};
@@ -146,9 +144,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         }
         "retry_refunds" => {
             sale::set_state(visitor, "retry_refunds", &id).await?;
-            return Ok(redirect(&format!(
-                "/organizer/events/{id}/live?done=retried"
-            )));
+            return Ok(redirect(&format!("/organizer/events/{id}/live?done=retried")));
         }
         "rate" => {
             let (caller, live) = (visitor.person()?, read(visitor, &id).await?);
@@ -217,24 +213,16 @@ impl LivePage {
         let (o, l) = (OrganizerTexts::of(language), LiveTexts::of(language));
         let times = Times::new(language, live.time_zone.as_deref(), &live.at);
         let frame = visitor.frame(l.title).refreshed_without_scripts(REFRESH_S);
-        let controls = frame
-            .may("sale")
-            .then(|| rooms::controls(&times, &live, path(&id)));
+        let controls = frame.may("sale").then(|| rooms::controls(&times, &live, path(&id)));
         let controls = controls.unwrap_or_default();
         let attention = live.attention.iter();
-        let drawing = live
-            .phase_queues
-            .iter()
-            .find(|it| it.queue.state == "drawing");
+        let drawing = live.phase_queues.iter().find(|it| it.queue.state == "drawing");
         let drawing = drawing.map_or(&id, |it| &it.phase_id);
         // A pause of one night would not stop the phase that sells it.
         let switch = (controls.switch.as_ref()).filter(|_| !rooms::sells_in_phases(&live));
         let trouble = Alert::of(&times, &id, live.health.as_ref(), switch);
         let festival = Festival::of(language, &live, Range::named(input.get("range")));
-        let for_sale = number(
-            language,
-            live.counts.capacity.saturating_sub(live.counts.blocked),
-        );
+        let for_sale = number(language, live.counts.capacity.saturating_sub(live.counts.blocked));
         let of_all = match &festival {
             Some(festival) => festival.f.tickets.to_owned(),
             None => fill(l.sold_of, &[&for_sale]),
@@ -251,9 +239,7 @@ impl LivePage {
             sold: [number(language, live.counts.sold), of_all],
             income: live.income.map(|it| price(language, it, &live.currency)),
             trouble,
-            attention: attention
-                .map(|it| Message::of(language, &id, drawing, it))
-                .collect(),
+            attention: attention.map(|it| Message::of(language, &id, drawing, it)).collect(),
             panel: rooms::panel(&times, &live, controls, &input),
             festival,
             has_own_room: rooms::has_own_room(&live),

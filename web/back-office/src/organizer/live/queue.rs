@@ -30,10 +30,7 @@ pub struct Room<'a> {
 }
 
 /// The headline of a paused sale with these waiting rooms.
-pub fn paused<'a>(
-    times: &Times<'_>,
-    queues: impl IntoIterator<Item = &'a LiveQueueView>,
-) -> String {
+pub fn paused<'a>(times: &Times<'_>, queues: impl IntoIterator<Item = &'a LiveQueueView>) -> String {
     let l = LiveTexts::of(times.language);
     match queues.into_iter().map(|it| it.waiting).sum::<u64>() {
         0 => l.paused.to_owned(),
@@ -51,12 +48,7 @@ impl Queue {
             (Some(likely), _) => {
                 let is_estimate = 0 < likely && likely < waiting;
                 groups.push(("likely", u.likely, likely, is_estimate));
-                groups.push((
-                    "late",
-                    u.maybe_late,
-                    waiting.saturating_sub(likely),
-                    is_estimate,
-                ));
+                groups.push(("late", u.maybe_late, waiting.saturating_sub(likely), is_estimate));
             }
             (None, None) => groups.push(("late", t.waiting, waiting, false)),
             (None, Some(registered)) => {
@@ -71,11 +63,7 @@ impl Queue {
         let people = groups.iter().map(|it| it.2).sum();
         let shown = |count, is_estimate| {
             let count = number(language, count);
-            if is_estimate {
-                fill(u.about, &[&count])
-            } else {
-                count
-            }
+            if is_estimate { fill(u.about, &[&count]) } else { count }
         };
         let seats = room.seats.map(|seats| {
             let [available, reserved] = seats.map(|it| number(language, it));

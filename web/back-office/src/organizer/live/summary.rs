@@ -89,25 +89,12 @@ fn prices(language: Language, event: &EventView) -> Vec<PriceLine> {
     };
     let categories = categories(event);
     let categories = categories.iter().filter(|it| it.first().area.is_none());
-    let mut lines: Vec<_> = categories
-        .map(|it| line(it.letter, it.label(), it.first()))
-        .collect();
+    let mut lines: Vec<_> = categories.map(|it| line(it.letter, it.label(), it.first())).collect();
     for area in &event.areas {
         for (tier, section) in event.tiers_of(area) {
-            let name = tier
-                .name
-                .as_ref()
-                .map(|tier| format!("{} – {tier}", area.name));
-            let letter = if area.is_extra() {
-                ""
-            } else {
-                letter(section.zone)
-            };
-            lines.push(line(
-                letter,
-                name.unwrap_or_else(|| area.name.clone()),
-                section,
-            ));
+            let name = tier.name.as_ref().map(|tier| format!("{} – {tier}", area.name));
+            let letter = if area.is_extra() { "" } else { letter(section.zone) };
+            lines.push(line(letter, name.unwrap_or_else(|| area.name.clone()), section));
         }
     }
     lines
@@ -120,14 +107,9 @@ async fn resold(visitor: &Visitor, event: &EventView) -> Result<String, Refusal>
     let call = calls::seats(&event.event_id).answered_with::<SeatMap>();
     let map = visitor.caller().send(call).await?;
     let sections = map.sections.iter();
-    let count: usize = sections
-        .map(|part| part.resold.len() + part.resold_places)
-        .sum();
+    let count: usize = sections.map(|part| part.resold.len() + part.resold_places).sum();
     Ok(match count {
         0 => String::new(),
-        count => fill(
-            OrganizerTexts::of(visitor.language).resold,
-            &[&count.to_string()],
-        ),
+        count => fill(OrganizerTexts::of(visitor.language).resold, &[&count.to_string()]),
     })
 }

@@ -90,18 +90,10 @@ impl CountsTable {
                 revenue: revenue.map_or_default(|it| price(language, it, &live.currency)),
                 ..CategoryLine::new(language, "", l.all_categories.to_owned(), live.counts)
             }),
-            ..table(
-                "categories",
-                [l.by_category, l.category, shared],
-                lines.collect(),
-            )
+            ..table("categories", [l.by_category, l.category, shared], lines.collect())
         };
         let extras = live.extras.iter().flat_map(|it| with_tiers(it, ""));
-        let extras = table(
-            "extras",
-            [l.extras, l.extra, l.extras_more],
-            extras.collect(),
-        );
+        let extras = table("extras", [l.extras, l.extra, l.extras_more], extras.collect());
         let tables = [categories, extras].into_iter();
         tables.filter(|table| !table.lines.is_empty()).collect()
     }
@@ -137,11 +129,7 @@ impl CategoryLine {
         let prices = [view.price_min, view.price_max];
         let [min, max] = prices.map(|it| ticket_price(language, it, &live.currency));
         Self {
-            price: if min == max {
-                min
-            } else {
-                format!("{min}–{max}")
-            },
+            price: if min == max { min } else { format!("{min}–{max}") },
             revenue: (view.revenue).map_or_default(|it| price(language, it, &live.currency)),
             ..Self::new(language, letter, name(view), view.counts)
         }
@@ -193,10 +181,7 @@ impl DayLine {
 fn sum(days: &[DayView]) -> Option<DayView> {
     let (first, _) = days.split_first()?;
     let categories = 0..first.by_category.len();
-    let of = |category: usize| {
-        days.iter()
-            .filter_map(move |day| day.by_category.get(category))
-    };
+    let of = |category: usize| days.iter().filter_map(move |day| day.by_category.get(category));
     Some(DayView {
         date: String::new(),
         sold: days.iter().map(|day| day.sold).sum(),

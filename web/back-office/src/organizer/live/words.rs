@@ -53,10 +53,7 @@ impl<'a> Times<'a> {
 
     /// The clock for a time of today, and otherwise the date with it.
     pub fn short(&self, at: Timestamp) -> String {
-        let (time, now) = (
-            LocalTime::new(at, self.zone),
-            LocalTime::new(self.now, self.zone),
-        );
+        let (time, now) = (LocalTime::new(at, self.zone), LocalTime::new(self.now, self.zone));
         if time.civil_date() == now.civil_date() {
             time.clock(self.language)
         } else {

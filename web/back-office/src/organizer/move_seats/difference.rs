@@ -76,11 +76,7 @@ impl Moving {
         &self,
         visitor: &Visitor,
         request: MoveRequest,
-        Decision {
-            price,
-            method,
-            pay_out,
-        }: Decision,
+        Decision { price, method, pay_out }: Decision,
     ) -> Result<Response, Refusal> {
         let request = MoveRequest {
             price,
@@ -113,23 +109,16 @@ impl Moving {
         let before = prices.before.amount;
         let after = prices.after.map_or(before, |after| after.amount);
         let (difference, buttons) = self.options(language, [before, after], Payout::of(&history));
-        let seats = choice
-            .seats
-            .iter()
-            .map(|seat| ("seat".to_owned(), seat.clone()));
+        let seats = choice.seats.iter().map(|seat| ("seat".to_owned(), seat.clone()));
         let standing = choice.standing.iter();
-        let standing =
-            standing.map(|(section, count)| (format!("standing-{section}"), count.to_string()));
+        let standing = standing.map(|(section, count)| (format!("standing-{section}"), count.to_string()));
         let (m, t) = (MoveTexts::of(language), PageTexts::of(language));
         let (to, tickets) = match self.origin {
             Some(_) => (
                 dated_name(language, &self.event),
                 self.new_tickets(&visitor.shop, t, request),
             ),
-            None => (
-                choice.description(&visitor.shop, &self.event, t),
-                Vec::new(),
-            ),
+            None => (choice.description(&visitor.shop, &self.event, t), Vec::new()),
         };
         Ok(private_html(&PricePage {
             frame: visitor.frame(self.title(language)),
@@ -157,16 +146,9 @@ impl Moving {
         let line = |(at, new): (usize, &MovedTicket)| {
             let seat = new.section.clone().unwrap_or_else(|| {
                 let seats = new.seat_id.iter().cloned().collect();
-                Choice {
-                    seats,
-                    ..no_seats()
-                }
-                .description(shop, &self.event, t)
+                Choice { seats, ..no_seats() }.description(shop, &self.event, t)
             });
-            let present = self.tickets[at]
-                .ticket_type
-                .as_ref()
-                .filter(|_| !self.is_other_date());
+            let present = self.tickets[at].ticket_type.as_ref().filter(|_| !self.is_other_date());
             let (old, kind) = (&self.tickets[at], new.ticket_type.as_ref().or(present));
             let is_complimentary = old.complimentary && kind == old.ticket_type.as_ref();
             match t.type_label(kind.map(String::as_str), is_complimentary) {
@@ -178,12 +160,7 @@ impl Moving {
     }
 
     /// The difference as a sentence, and the ways to settle it.
-    fn options(
-        &self,
-        language: Language,
-        [before, after]: [u64; 2],
-        payout: Payout,
-    ) -> (String, Vec<Button>) {
+    fn options(&self, language: Language, [before, after]: [u64; 2], payout: Payout) -> (String, Vec<Button>) {
         let (m, x) = (MoveTexts::of(language), ExchangeTexts::of(language));
         let (to_pay, to_return, same, gets, keep_price) = match self.origin {
             Some(_) => (x.to_pay, x.to_return, x.same, x.gets, x.keep_price),
@@ -197,10 +174,7 @@ impl Moving {
             (Payout::Debt, _) | (Payout::Till, Some(_)) => vec![("later", say(gets))],
         };
         let (difference, mut buttons) = match after.cmp(&before) {
-            Ordering::Greater => (
-                say(to_pay),
-                vec![("cash", say(m.pays)), ("card", say(m.pays_by_card))],
-            ),
+            Ordering::Greater => (say(to_pay), vec![("cash", say(m.pays)), ("card", say(m.pays_by_card))]),
             Ordering::Less => (say(to_return), refunds),
             // The tickets get their own prices, which can still differ one by one, or in credit.
             Ordering::Equal if self.origin.is_some() => {

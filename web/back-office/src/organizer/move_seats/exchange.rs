@@ -36,9 +36,7 @@ impl Moving {
         let offers = offers::areas(&self.event, visitor.shop.now());
         for ticket in &self.tickets {
             let origin = self.origin.iter().filter(|_| self.is_other_date());
-            let own = origin
-                .flat_map(|it| &it.sections)
-                .find(|it| it.name == ticket.section);
+            let own = origin.flat_map(|it| &it.sections).find(|it| it.name == ticket.section);
             let section = match own.and_then(|it| it.area.as_ref()) {
                 None => &ticket.section,
                 // The other date can be at another tier.

@@ -140,11 +140,7 @@ impl Moving {
             "" => String::new(),
             rows => format!("&rows={}", encode(rows)),
         };
-        format!(
-            "{path}?tickets={}{rows}{}",
-            self.ids(),
-            self.exchange_query()
-        )
+        format!("{path}?tickets={}{rows}{}", self.ids(), self.exchange_query())
     }
 
     /// Where the clerk comes from, in words and as an address.
@@ -154,10 +150,7 @@ impl Moving {
             "" => (m.back, format!("/organizer/orders/{}", self.order.order_id)),
             rows => {
                 let rows = encode(rows);
-                (
-                    m.back_to_all,
-                    format!("/organizer/events/{event}/reseat?rows={rows}"),
-                )
+                (m.back_to_all, format!("/organizer/events/{event}/reseat?rows={rows}"))
             }
         }
     }
@@ -169,13 +162,7 @@ impl Moving {
             .collect()
     }
 
-    async fn choose(
-        &self,
-        visitor: &Visitor,
-        section: Option<&str>,
-        choice: &Choice,
-        error: String,
-    ) -> PageResult {
+    async fn choose(&self, visitor: &Visitor, section: Option<&str>, choice: &Choice, error: String) -> PageResult {
         let language = visitor.language;
         let event = &offers::for_moves(&self.event, visitor.shop.now(), self.tickets.len());
         let m = MoveTexts::of(language);
@@ -199,12 +186,10 @@ impl Moving {
         };
         let sections = seat_list.sections();
         Ok(private_html(&ChoosePage {
-            frame: visitor
-                .frame(self.title(language))
-                .with_script(match event.chart_id {
-                    Some(_) => "hall.js",
-                    None => "seats.js",
-                }),
+            frame: visitor.frame(self.title(language)).with_script(match event.chart_id {
+                Some(_) => "hall.js",
+                None => "seats.js",
+            }),
             m,
             title: self.title(language),
             dated_name: dated_name(language, event),
@@ -229,22 +214,11 @@ impl Moving {
     }
 
     /// Shows the difference for these seats, or carries out the clerk's decision about it. A refusal leads back to the map.
-    async fn respond(
-        &self,
-        visitor: &Visitor,
-        choice: &Choice,
-        decision: Option<Decision>,
-    ) -> PageResult {
+    async fn respond(&self, visitor: &Visitor, choice: &Choice, decision: Option<Decision>) -> PageResult {
         let (status, error) = match self.request(choice) {
             None => {
-                let (m, count) = (
-                    MoveTexts::of(visitor.language),
-                    self.tickets.len().to_string(),
-                );
-                (
-                    StatusCode::UNPROCESSABLE_ENTITY,
-                    fill(m.wrong_count, &[&count]),
-                )
+                let (m, count) = (MoveTexts::of(visitor.language), self.tickets.len().to_string());
+                (StatusCode::UNPROCESSABLE_ENTITY, fill(m.wrong_count, &[&count]))
             }
             Some(request) => {
                 let answered = match decision {
@@ -265,9 +239,8 @@ impl Moving {
     fn request(&self, choice: &Choice) -> Option<MoveRequest> {
         let seats = choice.seats.iter().map(|seat| (Some(seat), None));
         let standing = choice.standing.iter();
-        let standing = standing.flat_map(|(section, count)| {
-            std::iter::repeat_n((None, Some(section)), usize::from(*count))
-        });
+        let standing =
+            standing.flat_map(|(section, count)| std::iter::repeat_n((None, Some(section)), usize::from(*count)));
         let places: Vec<_> = seats.chain(standing).collect();
         let tickets = self.tickets.iter().enumerate().zip(&places);
         let tickets = tickets.map(|((at, ticket), (seat, section))| MovedTicket {
@@ -286,11 +259,7 @@ impl Moving {
     }
 }
 
-pub async fn show(
-    visitor: &Visitor,
-    Id(id): Id,
-    Params(query): Params<MovePageQuery>,
-) -> PageResult {
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<MovePageQuery>) -> PageResult {
     let moving = Moving::load(visitor.person()?, &id, &query).await?;
     let mut error = String::new();
     if query.propose {
@@ -304,16 +273,9 @@ pub async fn show(
         .await
 }
 
-pub async fn act(
-    visitor: &Visitor,
-    form: Form,
-    Id(id): Id,
-    Params(query): Params<MovePageQuery>,
-) -> PageResult {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, Params(query): Params<MovePageQuery>) -> PageResult {
     let moving = Moving::load(visitor.person()?, &id, &query).await?;
-    moving
-        .respond(visitor, &Choice::of(&form), Decision::of(&form)?)
-        .await
+    moving.respond(visitor, &Choice::of(&form), Decision::of(&form)?).await
 }
 
 fn no_seats() -> Choice {

@@ -58,12 +58,7 @@ fn amount(o: &OrganizerTexts, input: &mut FormState, field: &str) -> Option<u64>
 
 impl Admission {
     /// `None` without a valid capacity and price. A draft cannot store only one of them, so either both are required or none.
-    pub fn read(
-        language: Language,
-        input: &mut FormState,
-        schedule: &Schedule,
-        is_required: bool,
-    ) -> Option<Self> {
+    pub fn read(language: Language, input: &mut FormState, schedule: &Schedule, is_required: bool) -> Option<Self> {
         let o = OrganizerTexts::of(language);
         if is_required || input.has_any(&["capacity", "price", "reduced", "early"]) {
             facts::require(o, input, &["capacity", "price"]);
@@ -149,9 +144,7 @@ impl EarlyBird {
         let until = from_field(&format!("{day}T23:59"), &schedule.zone);
         match until {
             None if !day.is_empty() => input.refuse("early_until", o.no_day),
-            Some(at)
-                if at <= schedule.opens_at || schedule.starts_at.is_some_and(|it| at >= it) =>
-            {
+            Some(at) if at <= schedule.opens_at || schedule.starts_at.is_some_and(|it| at >= it) => {
                 input.refuse("early_until", n.early_outside_sale);
             }
             _ => {}

@@ -210,12 +210,7 @@ impl DateList {
 }
 
 /// The starts of all dates, in their order. Errors are noted at their fields. Unless the step `is_finished`, there can be none.
-pub fn read(
-    visitor: &Visitor,
-    input: &mut FormState,
-    zone: &TimeZone,
-    is_finished: bool,
-) -> BTreeSet<Timestamp> {
+pub fn read(visitor: &Visitor, input: &mut FormState, zone: &TimeZone, is_finished: bool) -> BTreeSet<Timestamp> {
     let (language, now) = (visitor.language, visitor.shop.now());
     let (o, n) = (OrganizerTexts::of(language), NewEventTexts::of(language));
     let list = DateList::of(language, input);
@@ -244,8 +239,8 @@ pub fn read(
             _ => {}
         }
     }
-    let has_no_date = list.days.iter().all(|it| it.is_removed)
-        && !list.added.iter().any(|it| input.has_any(&[&it.day_field]));
+    let has_no_date =
+        list.days.iter().all(|it| it.is_removed) && !list.added.iter().any(|it| input.has_any(&[&it.day_field]));
     // A draft cannot store a part of a rule.
     if DateRule::is_begun(input) || has_no_date && (is_finished || !usual_time.is_empty()) {
         DateRule::require(language, input);

@@ -65,11 +65,7 @@ pub fn read(visitor: &Visitor, input: &mut FormState, is_finished: bool) -> Firs
     }
     if let Some(Value::Object(about)) = event.get_mut("about") {
         let is_protected = input.is("protect", "1");
-        put(
-            about,
-            "resale_protection",
-            is_protected.then_some(true.into()),
-        );
+        put(about, "resale_protection", is_protected.then_some(true.into()));
     }
     let mut admission = None;
     let next_page = if kind == Kind::Festival {
@@ -98,10 +94,7 @@ pub fn read(visitor: &Visitor, input: &mut FormState, is_finished: bool) -> Firs
 }
 
 /// Writes all but the first of several dates into the draft, and returns the first.
-fn put_further_dates(
-    event: &mut Map<String, Value>,
-    starts: impl IntoIterator<Item = Timestamp>,
-) -> Option<Timestamp> {
+fn put_further_dates(event: &mut Map<String, Value>, starts: impl IntoIterator<Item = Timestamp>) -> Option<Timestamp> {
     let mut starts = starts.into_iter();
     let first = starts.next();
     let dates = starts.map(|at| FurtherDate {
@@ -129,9 +122,7 @@ fn read_schedule(
     let has_zone = zone.is_some();
     let zone = zone.unwrap_or(TimeZone::UTC);
     let starts_at = match Kind::of(input) {
-        Kind::Dates => {
-            put_further_dates(event, date_list::read(visitor, input, &zone, is_finished))
-        }
+        Kind::Dates => put_further_dates(event, date_list::read(visitor, input, &zone, is_finished)),
         _ => further_dates::read_start(o, input, ["date", "time"], "", &zone),
     };
     if has_zone {
@@ -142,11 +133,7 @@ fn read_schedule(
     if starts_at.is_some_and(|at| at <= now) {
         input.refuse("date", o.in_past);
     }
-    put(
-        &mut about,
-        "starts_at",
-        starts_at.map(|at| text::time(at).into()),
-    );
+    put(&mut about, "starts_at", starts_at.map(|at| text::time(at).into()));
     let mut opens_at = now;
     if Kind::of(input) == Kind::Tour && input.has_any(&["opens"]) {
         match from_field(input.text("opens"), &zone) {

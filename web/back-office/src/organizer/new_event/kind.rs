@@ -16,9 +16,7 @@ impl Kind {
 
     /// The chosen kind, by default one date.
     pub fn of(input: &FormState) -> Self {
-        let chosen = Self::ALL
-            .into_iter()
-            .find(|it| input.is("kind", it.value()));
+        let chosen = Self::ALL.into_iter().find(|it| input.is("kind", it.value()));
         chosen.unwrap_or(Self::Date)
     }
 

@@ -29,8 +29,7 @@ use locale::CURRENCIES;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 use web::shop::{
-    Caller, Failure, Form, Frame, PageResult, Params, Refusal, Visitor, form_status,
-    private_html_with, redirect,
+    Caller, Failure, Form, Frame, PageResult, Params, Refusal, Visitor, form_status, private_html_with, redirect,
 };
 
 use self::date_list::DateList;
@@ -80,14 +79,7 @@ pub async fn show(visitor: &Visitor, Params(query): Params<PageQuery>) -> PageRe
     input.set("key", form_key::of_url(visitor)?);
     input.set("revision", "1");
     input.set("kind", query.kind);
-    input.set(
-        "seating",
-        if query.hall.is_empty() {
-            ""
-        } else {
-            "numbered"
-        },
-    );
+    input.set("seating", if query.hall.is_empty() { "" } else { "numbered" });
     input.set("hall", query.hall);
     input.set("currency", "EUR");
     // Most houses stay where they are.
@@ -179,10 +171,7 @@ impl NewEventPage {
         let caller = visitor.person()?;
         if preview::exists(caller, &self.event_id).await? {
             // The form was sent again after its draft was published.
-            return Ok(Some(format!(
-                "/organizer/events/{}/live?done=published",
-                self.event_id
-            )));
+            return Ok(Some(format!("/organizer/events/{}/live?done=published", self.event_id)));
         }
         let latest = latest_event(caller).await?;
         if let Some(latest) = latest.filter(|it| it.venue == self.input.text("venue"))
@@ -191,49 +180,33 @@ impl NewEventPage {
             put(about, "town", latest.town.map(Value::from));
         }
         let stored = match Draft::create(caller, self.input.get("key"), &event).await {
-            Err(refusal) if refusal.is(Code::IDEMPOTENCY_KEY_REUSED) => {
-                self.replace(visitor, event).await?
-            }
+            Err(refusal) if refusal.is(Code::IDEMPOTENCY_KEY_REUSED) => self.replace(visitor, event).await?,
             Err(refusal) if refusal.is(Code::DRAFTS_MAX) => {
                 self.message = self.o.too_many_drafts;
                 None
             }
             created => Some(created?),
         };
-        Ok(stored.map(|draft| {
-            next_page.map_or("/organizer?list=drafts".to_owned(), |it| draft.path(it))
-        }))
+        Ok(stored.map(|draft| next_page.map_or("/organizer?list=drafts".to_owned(), |it| draft.path(it))))
     }
 
     /// Replaces the draft that this form has created before. `None` if it was edited since: sending the form once more replaces it too.
-    async fn replace(
-        &mut self,
-        visitor: &Visitor,
-        mut event: Map<String, Value>,
-    ) -> Result<Option<Draft>, Failure> {
+    async fn replace(&mut self, visitor: &Visitor, mut event: Map<String, Value>) -> Result<Option<Draft>, Failure> {
         let caller = visitor.person()?;
         let mut draft = Draft::read(caller, &self.draft_id).await?;
         // These values are not from the form. With them, a repetition is no change.
-        let is_open =
-            |at: &Value| at.as_str().and_then(text::parse_time) <= Some(visitor.shop.now());
+        let is_open = |at: &Value| at.as_str().and_then(text::parse_time) <= Some(visitor.shop.now());
         if let Some(before) = draft.event.get("opens_at").filter(|at| is_open(at))
             && event.get("opens_at").is_some_and(is_open)
         {
             put(&mut event, "opens_at", Some(before.clone()));
         }
         if let Some(Value::Object(about)) = event.get_mut("about") {
-            put(
-                about,
-                "tax",
-                draft.about().and_then(|it| it.get("tax")).cloned(),
-            );
+            put(about, "tax", draft.about().and_then(|it| it.get("tax")).cloned());
         }
         draft.event = event;
         let revision = self.input.get("revision").parse();
-        match draft
-            .save(caller, revision.map_err(|_| Failure::BadForm)?)
-            .await
-        {
+        match draft.save(caller, revision.map_err(|_| Failure::BadForm)?).await {
             Err(refusal) if refusal.is(Code::DRAFT_CHANGED) => {
                 self.is_conflict = true;
                 self.input.set("revision", draft.revision.to_string());

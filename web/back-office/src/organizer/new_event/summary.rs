@@ -50,10 +50,7 @@ impl Summary {
         let last = starts.max().flatten();
         let when = step.schedule.starts_at.map(|at| match last {
             None => time(at),
-            Some(last) => fill(
-                n.dates_between,
-                &[&number(language, dates), &day(at), &day(last)],
-            ),
+            Some(last) => fill(n.dates_between, &[&number(language, dates), &day(at), &day(last)]),
         });
         let parts = [when, locale::format::known(input.text("venue"))];
         let (mut prices, mut revenue) = (Vec::new(), None);
@@ -91,10 +88,7 @@ impl Summary {
             } else {
                 n.sale_from_publishing.to_owned()
             },
-            limit: fill(
-                n.per_person,
-                &[&number(language, limits::default_of(&step.event))],
-            ),
+            limit: fill(n.per_person, &[&number(language, limits::default_of(&step.event))]),
             transfers: if !input.is("protect", "1") {
                 n.transfers_allowed
             } else if wizard::is_festival(&step.event) {

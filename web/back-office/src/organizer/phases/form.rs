@@ -36,15 +36,10 @@ pub fn of(details: &PhaseDetails, zone: &str) -> FormState {
     input.set("ends_at", to_field(phase.ends_at.as_deref(), zone));
     input.set(
         "share_percent",
-        details
-            .share_percent
-            .map_or(String::new(), |it| it.to_string()),
+        details.share_percent.map_or(String::new(), |it| it.to_string()),
     );
     input.set("admit_per_minute", details.admit_per_minute.to_string());
-    input.set(
-        "verify_at_turn",
-        if phase.verify_at_turn { "1" } else { "" },
-    );
+    input.set("verify_at_turn", if phase.verify_at_turn { "1" } else { "" });
     input.set("code", details.code.clone().unwrap_or_default());
     input.set("codes", details.entries.unwrap_or_default().to_string());
     if let Some(ballot) = &phase.ballot {
@@ -104,12 +99,7 @@ impl Reader<'_> {
 }
 
 /// The edited fields. Those of another access or of a ballot that is not chosen are hidden, so they are left out.
-pub fn change(
-    language: Language,
-    input: &mut FormState,
-    before: Option<&FormState>,
-    zone: &str,
-) -> PhaseChange {
+pub fn change(language: Language, input: &mut FormState, before: Option<&FormState>, zone: &str) -> PhaseChange {
     let (access, is_ballot) = (access(input), input.is("ballot", "1"));
     let mut form = Reader {
         o: OrganizerTexts::of(language),
@@ -130,9 +120,7 @@ pub fn change(
         ..PhaseChange::default()
     };
     match access {
-        Access::Everybody if !is_ballot => {
-            change.verify_at_turn = form.text("verify_at_turn").map(|it| it == "1")
-        }
+        Access::Everybody if !is_ballot => change.verify_at_turn = form.text("verify_at_turn").map(|it| it == "1"),
         Access::SharedCode => change.code = form.text("code"),
         Access::GeneratedCodes => change.codes = form.count("codes", GENERATED_CODES_MAX.into()),
         _ => {}

@@ -49,11 +49,7 @@ pub fn access_name(t: &TimelineTexts, access: Access) -> &'static str {
 }
 
 fn night_date(language: Language, night: &NightView) -> String {
-    date_label(
-        language,
-        night.starts_at.as_deref(),
-        night.time_zone.as_deref(),
-    )
+    date_label(language, night.starts_at.as_deref(), night.time_zone.as_deref())
 }
 
 /// Whether the nights' own sale waits for a phase.
@@ -67,27 +63,16 @@ impl PhaseLine {
         list.phases.iter().map(line).collect()
     }
 
-    fn of(
-        language: Language,
-        zone: Option<&str>,
-        list: &PhaseList,
-        details: &PhaseDetails,
-    ) -> Self {
+    fn of(language: Language, zone: Option<&str>, list: &PhaseList, details: &PhaseDetails) -> Self {
         let (t, phase) = (TimelineTexts::of(language), &details.phase);
         let time = |at: &str| deadline(language, at, zone);
         let count = |count: u64| number(language, count);
         let nights = list.nights.iter().zip(&details.sold).zip(&phase.available);
         let files = details.files.iter().map(|file| {
-            let words = fill(
-                t.file,
-                &[&count(file.entries.into()), &time(&file.uploaded_at)],
-            );
+            let words = fill(t.file, &[&count(file.entries.into()), &time(&file.uploaded_at)]);
             (file.file_id.clone(), words)
         });
-        let mut others = list
-            .phases
-            .iter()
-            .filter(|it| it.phase.number != phase.number);
+        let mut others = list.phases.iter().filter(|it| it.phase.number != phase.number);
         Self {
             state: match phase.state {
                 PhaseState::Scheduled if phase.ballot.is_some() => t.registering,
@@ -102,24 +87,14 @@ impl PhaseLine {
                 None => fill(t.from, &[&time(&phase.opens_at)]),
             },
             terms: terms(language, zone, details),
-            warnings: details
-                .warnings
-                .iter()
-                .map(|it| warning(t, list, it))
-                .collect(),
+            warnings: details.warnings.iter().map(|it| warning(t, list, it)).collect(),
             people: [
                 (count(details.registered), t.registered),
                 (count(details.waiting), t.waiting),
                 (count(details.admitted), t.admitted),
             ],
             nights: nights
-                .map(|((night, sold), left)| {
-                    [
-                        night_date(language, night),
-                        count(sold.seats),
-                        count(left.seats),
-                    ]
-                })
+                .map(|((night, sold), left)| [night_date(language, night), count(sold.seats), count(left.seats)])
                 .collect(),
             files: files.collect(),
             is_last: is_awaited(details) && !others.any(is_awaited),
@@ -149,8 +124,7 @@ impl PhaseLine {
         let ballot = self.details.phase.ballot.as_ref()?;
         let is_drawn = text::parse_time(&ballot.closes_at).is_some_and(|at| at <= *now);
         let has_others = self.details.registered > u64::from(ballot.winners);
-        (is_drawn && has_others && !self.has_ended() && !self.is_undecided())
-            .then_some(ballot.winners)
+        (is_drawn && has_others && !self.has_ended() && !self.is_undecided()).then_some(ballot.winners)
     }
 
     pub fn close_question(&self, t: &TimelineTexts) -> String {

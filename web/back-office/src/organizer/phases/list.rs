@@ -12,8 +12,8 @@ use locale::format::{fill, number};
 use serde::Deserialize;
 use web::shop::texts::problem_text;
 use web::shop::{
-    Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor, form_status,
-    private_html, private_html_with, redirect,
+    Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor, form_status, private_html,
+    private_html_with, redirect,
 };
 
 use super::path;
@@ -60,9 +60,7 @@ pub struct PageQuery {
 }
 
 pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
-    Ok(private_html(
-        &ListPage::read(visitor, id, &query.phase).await?,
-    ))
+    Ok(private_html(&ListPage::read(visitor, id, &query.phase).await?))
 }
 
 pub async fn act(
@@ -90,18 +88,10 @@ impl ListPage {
     async fn read(visitor: &Visitor, id: String, phase_id: &str) -> Result<Self, Failure> {
         event_to_change(visitor, &id).await?;
         let list = super::read(visitor.person()?, &id).await?;
-        let phases = list
-            .ok_or_else(|| Refusal::from(Code::ROLE_MISSING))?
-            .phases;
-        let phase = phases
-            .into_iter()
-            .map(|it| it.phase)
-            .find(|it| it.phase_id == phase_id);
+        let phases = list.ok_or_else(|| Refusal::from(Code::ROLE_MISSING))?.phases;
+        let phase = phases.into_iter().map(|it| it.phase).find(|it| it.phase_id == phase_id);
         let phase = phase.ok_or(Failure::NotFound)?;
-        let (i, t) = (
-            ImportTexts::of(visitor.language),
-            TimelineTexts::of(visitor.language),
-        );
+        let (i, t) = (ImportTexts::of(visitor.language), TimelineTexts::of(visitor.language));
         let (entry, lead) = match phase.access {
             Access::ListedCodes => ((ColumnMeaning::OF_CODES, t.code), t.codes_lead),
             Access::MemberNumbers => ((ColumnMeaning::OF_MEMBERS, t.member_number), t.members_lead),
@@ -187,15 +177,9 @@ impl ListPage {
         // These two statuses of the entries' column cannot be void.
         let statuses = preview.columns.iter().flat_map(|column| {
             let is_own = !column.meaning.decides_validity();
-            column
-                .statuses
-                .iter()
-                .map(move |it| is_own.then_some(&*it.value))
+            column.statuses.iter().map(move |it| is_own.then_some(&*it.value))
         });
-        for (mut select, status) in std::mem::take(&mut mapping.statuses)
-            .into_iter()
-            .zip(statuses)
-        {
+        for (mut select, status) in std::mem::take(&mut mapping.statuses).into_iter().zip(statuses) {
             let (label, answer) = match status {
                 Some("repeated") => (self.t.repeated, self.t.accept_repeated),
                 Some(_) => (self.i.earlier_entries, self.i.keep_earlier),

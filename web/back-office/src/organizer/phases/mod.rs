@@ -21,11 +21,7 @@ use web::shop::{Caller, Pages, Refusal};
 
 pub fn routes() -> Pages {
     Pages::at_operator_domain()
-        .edit(
-            "/organizer/events/{id}/phases",
-            timeline::show,
-            timeline::act,
-        )
+        .edit("/organizer/events/{id}/phases", timeline::show, timeline::act)
         .page("/organizer/events/{id}/phases/codes.csv", timeline::codes)
         .page("/organizer/events/{id}/phases/list", list::show)
         .form(list::act)

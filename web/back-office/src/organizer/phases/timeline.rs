@@ -11,10 +11,7 @@ use ledger::limits::{PHASES_PER_TOUR_MAX, WAITING_ROOM_BUYERS_MAX};
 use locale::format::{fill, number};
 use serde::Deserialize;
 use web::shop::render::private_file;
-use web::shop::{
-    Failure, Form, Frame, Id, PageResult, Params, Refusal, Visitor, invalid_form, private_html,
-    redirect,
-};
+use web::shop::{Failure, Form, Frame, Id, PageResult, Params, Refusal, Visitor, invalid_form, private_html, redirect};
 
 use super::lines::{NightLine, PhaseLine, access_name};
 use super::{form, path};
@@ -73,11 +70,7 @@ pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery
 
 pub async fn codes(visitor: &Visitor, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
     let page = TimelinePage::read(visitor, &id).await?;
-    let number = page
-        .phase(&query.phase)
-        .ok_or(Failure::NotFound)?
-        .phase
-        .number;
+    let number = page.phase(&query.phase).ok_or(Failure::NotFound)?.phase.number;
     let request = calls::phase_codes(&id, &number.to_string()).request();
     Ok(private_file(visitor.person()?.open(request).await?))
 }
@@ -102,10 +95,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
                 action: Some(action.to_owned()),
                 ..PhaseChange::default()
             };
-            caller
-                .send(calls::phase_change(&id, &number, &change))
-                .await
-                .map(drop)
+            caller.send(calls::phase_change(&id, &number, &change)).await.map(drop)
         }
         "delete" => caller.send(calls::phase_delete(&id, &number)).await,
         "remove_file" => {
@@ -117,13 +107,9 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     };
     match done {
         Ok(()) => Ok(page.saved()),
-        Err(refusal) if refusal.is(Code::EVENT_IN_USE) => {
-            Ok(redirect(&format!("{}?done=in_use", path(&id))))
-        }
+        Err(refusal) if refusal.is(Code::EVENT_IN_USE) => Ok(redirect(&format!("{}?done=in_use", path(&id)))),
         // The page was old: it shows the present state now.
-        Err(refusal) if refusal.is_any(&[Code::TRANSITION_ILLEGAL, Code::NOT_FOUND]) => {
-            Ok(redirect(&path(&id)))
-        }
+        Err(refusal) if refusal.is_any(&[Code::TRANSITION_ILLEGAL, Code::NOT_FOUND]) => Ok(redirect(&path(&id))),
         Err(refusal) => Err(refusal.into()),
     }
 }
@@ -141,9 +127,7 @@ impl TimelinePage {
         input.set("key", visitor.shop.new_key());
         input.set("access", "everybody");
         input.set("admit_per_minute", rate.to_string());
-        let limit = list
-            .as_ref()
-            .map_or(event.max_per_buyer, |list| list.max_per_buyer);
+        let limit = list.as_ref().map_or(event.max_per_buyer, |list| list.max_per_buyer);
         Ok(Self {
             frame: visitor.frame(t.title),
             o,
@@ -153,14 +137,10 @@ impl TimelinePage {
             phases: list
                 .as_ref()
                 .map_or(Vec::new(), |list| PhaseLine::all(language, zone, list)),
-            nights: nights
-                .iter()
-                .map(|it| NightLine::of(language, zone, now, it))
-                .collect(),
+            nights: nights.iter().map(|it| NightLine::of(language, zone, now, it)).collect(),
             limit: fill(t.limit, &[&number(language, limit.into())]),
             may_add_night: !house.limited,
-            is_on_own_sale: !event.sells_in_phases()
-                && nights.iter().any(|it| it.sale() == SaleState::Open),
+            is_on_own_sale: !event.sells_in_phases() && nights.iter().any(|it| it.sale() == SaleState::Open),
             suggested_rate: fill(o.rate_suggested, &[&number(language, rate)]),
             input,
             event,
@@ -180,22 +160,15 @@ impl TimelinePage {
         // A second click finds what the first one has made.
         let call = calls::phase_create(&self.event.event_id, &request).key(form.get("key"));
         match visitor.person()?.send(call).await {
-            Ok(phase) if phase.access.has_list() => Ok(redirect(&format!(
-                "{}/list?phase={}",
-                self.path(),
-                phase.phase_id
-            ))),
+            Ok(phase) if phase.access.has_list() => {
+                Ok(redirect(&format!("{}/list?phase={}", self.path(), phase.phase_id)))
+            }
             Ok(_) => Ok(self.saved()),
             Err(refusal) => self.refused(visitor, refusal, None),
         }
     }
 
-    async fn change(
-        mut self,
-        visitor: &Visitor,
-        form: &Form,
-        details: &PhaseDetails,
-    ) -> PageResult {
+    async fn change(mut self, visitor: &Visitor, form: &Form, details: &PhaseDetails) -> PageResult {
         let (mut input, before) = (FormState::of(form), form::of(details, self.zone()));
         let mut change = form::change(visitor.language, &mut input, Some(&before), self.zone());
         change.expected_version = form.expected_version();
@@ -206,10 +179,7 @@ impl TimelinePage {
 
     /// The form has the number of winners that it was shown with, so a second click admits no more people.
     async fn admit(mut self, visitor: &Visitor, form: &Form, number: &str) -> PageResult {
-        let (field, before) = (
-            format!("further-{number}"),
-            form.parse::<u32>("winners_before")?,
-        );
+        let (field, before) = (format!("further-{number}"), form.parse::<u32>("winners_before")?);
         self.input.set(&field, form.get(&field));
         let most = WAITING_ROOM_BUYERS_MAX.saturating_sub(before.into());
         let further = count(self.o, &mut self.input, &field, most);
@@ -257,13 +227,7 @@ impl TimelinePage {
     }
 
     /// A refusal is shown at `field`, or else at the field that it names.
-    async fn send(
-        self,
-        visitor: &Visitor,
-        number: &str,
-        change: PhaseChange,
-        field: Option<&str>,
-    ) -> PageResult {
+    async fn send(self, visitor: &Visitor, number: &str, change: PhaseChange, field: Option<&str>) -> PageResult {
         if self.input.faults() > 0 {
             return Ok(invalid_form(&self));
         }
@@ -317,9 +281,7 @@ impl TimelinePage {
 
     /// A refused form stays, with what was typed.
     fn is_full(&self) -> bool {
-        self.is_new()
-            && self.phases.len() >= usize::from(PHASES_PER_TOUR_MAX)
-            && !self.input.is("action", "save")
+        self.is_new() && self.phases.len() >= usize::from(PHASES_PER_TOUR_MAX) && !self.input.is("action", "save")
     }
 
     /// Whether the form has the fields of this access.

@@ -14,8 +14,7 @@ use jiff::tz::TimeZone;
 use ledger::Timestamp;
 use locale::format::fill;
 use web::shop::{
-    Failure, Form, Frame, Id, PageResult, Refusal, Visitor, form_status, private_html,
-    private_html_with, redirect,
+    Failure, Form, Frame, Id, PageResult, Refusal, Visitor, form_status, private_html, private_html_with, redirect,
 };
 
 use self::preview::Preview;
@@ -59,10 +58,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     };
     // A form that is sent twice finds the event at the start that it has shown.
     let is_shown = request.expected.values().any(|it| *it == request.starts_at);
-    if form.get("action") == "postpone"
-        && !request.expected.is_empty()
-        && (start != before || is_shown)
-    {
+    if form.get("action") == "postpone" && !request.expected.is_empty() && (start != before || is_shown) {
         match send(&request, false).await {
             Ok(_) => return Ok(redirect(&format!("/organizer/events/{id}?done=announced"))),
             Err(refusal) => page.explain(refusal)?,
@@ -133,8 +129,7 @@ impl PostponePage {
         let mut input = FormState::default();
         input.set("date", date);
         input.set("clock", clock);
-        let is_open =
-            |at: &Timestamp| *at > visitor.shop.now() && event.sale() != SaleState::Cancelled;
+        let is_open = |at: &Timestamp| *at > visitor.shop.now() && event.sale() != SaleState::Cancelled;
         let start = start.and_then(text::parse_time).filter(is_open);
         Ok(Self {
             frame,
@@ -165,9 +160,7 @@ impl PostponePage {
         let (o, p) = (self.o, self.p);
         match (refusal.text("field"), refusal.cause()) {
             (_, Some(FieldCause::DateExists)) => self.input.refuse("date", o.date_exists),
-            (Some("starts_at"), Some(FieldCause::TimeInPast)) => {
-                self.input.refuse("date", o.in_past)
-            }
+            (Some("starts_at"), Some(FieldCause::TimeInPast)) => self.input.refuse("date", o.in_past),
             (Some("starts_at"), _) => self.input.refuse("date", p.too_far),
             _ if refusal.is(Code::LETTERS_MAX) => self.input.refuse("reason", p.too_many_reasons),
             (Some("reason"), _) => {

@@ -62,12 +62,7 @@ struct Words<'a> {
 }
 
 impl Preview {
-    pub fn new(
-        visitor: &Visitor,
-        event: &EventView,
-        starts: [Timestamp; 2],
-        answer: &Postponement,
-    ) -> Self {
+    pub fn new(visitor: &Visitor, event: &EventView, starts: [Timestamp; 2], answer: &Postponement) -> Self {
         let (language, p) = (visitor.language, PostponeTexts::of(visitor.language));
         let zone = event.about.time_zone.as_deref().unwrap_or_default();
         let [from, to] = starts.map(|at| LocalTime::new(at, zone).civil_date());
@@ -91,10 +86,7 @@ impl Preview {
         let before = of_kind(dates).map(|it| words.local(&it.at)).collect();
         let after = of_kind(dates).map(|it| words.local(result(it))).collect();
         let calendars = [
-            words.calendar(
-                fill(p.from_month, &[&month(language, from.month())]),
-                before,
-            ),
+            words.calendar(fill(p.from_month, &[&month(language, from.month())]), before),
             words.calendar(fill(p.to_month, &[&month(language, to.month())]), after),
         ];
         let people = answer.notified.unwrap_or_default();
@@ -125,8 +117,7 @@ impl Preview {
             },
             subject: fill(p.email_subject, &[&event.name]),
             tickets: fill(p.stay_valid, &[&number(language, event.counts.sold)]),
-            keeps_selling: event.sale() == SaleState::Open
-                && of_kind(TimeKind::SaleEnds).all(is_ahead),
+            keeps_selling: event.sale() == SaleState::Open && of_kind(TimeKind::SaleEnds).all(is_ahead),
             confirm: fill(p.confirm, &[&total]),
         }
     }
@@ -148,10 +139,7 @@ impl Words<'_> {
         };
         let distance = fill(distance, &[&count]);
         match days % 7 {
-            0 => (
-                fill(by_weeks, &[&weeks]),
-                fill(p.same_weekdays, &[&distance]),
-            ),
+            0 => (fill(by_weeks, &[&weeks]), fill(p.same_weekdays, &[&distance])),
             _ => (fill(by_days, &[&count]), distance),
         }
     }
@@ -172,21 +160,15 @@ impl Words<'_> {
             (weekdays[weekday].clone(), date.day())
         };
         let tiles = days.iter().map(LocalTime::civil_date).map(tile).collect();
-        Calendar {
-            month,
-            tiles,
-            dates,
-        }
+        Calendar { month, tiles, dates }
     }
 
     /// The table's groups that have rows. A day is one row, and replaces the event's own start and end.
     fn groups(&self, times: &[EventTime]) -> Vec<(&'static str, Vec<Row>)> {
         let p = self.p;
-        let mut groups =
-            [p.days_and_doors, p.sale_periods, p.deadlines].map(|it| (it, Vec::<Row>::new()));
+        let mut groups = [p.days_and_doors, p.sale_periods, p.deadlines].map(|it| (it, Vec::<Row>::new()));
         let is_of_day = |time: &EventTime| {
-            let is_day =
-                |it: &&EventTime| matches!(it.kind, TimeKind::DayStarts | TimeKind::DayEnds);
+            let is_day = |it: &&EventTime| matches!(it.kind, TimeKind::DayStarts | TimeKind::DayEnds);
             times.iter().filter(is_day).any(|it| it.at == time.at)
         };
         for time in times {

@@ -8,9 +8,7 @@ use askama::Template;
 use catalogue::text;
 use locale::format::known;
 use web::shop::format::event_time;
-use web::shop::{
-    Failure, Form, Frame, Id, PageResult, Visitor, private_html, private_html_with, redirect,
-};
+use web::shop::{Failure, Form, Frame, Id, PageResult, Visitor, private_html, private_html_with, redirect};
 
 use super::form::{self, Fields};
 use super::line::ReservationLine;
@@ -46,11 +44,7 @@ impl ChangePage {
         let view = caller.send(calls::reservation_show(id)).await?;
         let event = caller.send(calls::event_show(&view.event_id)).await?;
         let dates = other_dates(visitor, &event).await?;
-        let has = |name: &str| {
-            view.tickets
-                .iter()
-                .any(|it| it.ticket_type.as_deref() == Some(name))
-        };
+        let has = |name: &str| view.tickets.iter().any(|it| it.ticket_type.as_deref() == Some(name));
         let (form, mut input) = (Fields::new(visitor, &event, has), FormState::default());
         form.fill(&mut input, &view.tickets);
         let is_expired = view.status == "expired";
@@ -68,11 +62,7 @@ impl ChangePage {
             o: OrganizerTexts::of(language),
             g,
             k: CounterTexts::of(language),
-            when: event_time(
-                language,
-                about.starts_at.as_deref(),
-                about.time_zone.as_deref(),
-            ),
+            when: event_time(language, about.starts_at.as_deref(), about.time_zone.as_deref()),
             line: ReservationLine::new(language, &event, &view),
             event,
             dates,
@@ -86,18 +76,13 @@ impl ChangePage {
     }
 }
 
-async fn other_dates(
-    visitor: &Visitor,
-    event: &EventView,
-) -> Result<Vec<(String, String)>, Failure> {
+async fn other_dates(visitor: &Visitor, event: &EventView) -> Result<Vec<(String, String)>, Failure> {
     let all = all_dates::dates(visitor.person()?, event).await?;
     let others = all.into_iter().filter_map(|date| {
         let starts_at = date.starts_at.as_deref();
         let is_coming = starts_at.and_then(text::parse_time) > Some(visitor.shop.now());
-        let is_offered = is_coming
-            && date.sale != "cancelled"
-            && date.currency == event.currency
-            && date.event_id != event.event_id;
+        let is_offered =
+            is_coming && date.sale != "cancelled" && date.currency == event.currency && date.event_id != event.event_id;
         let when = event_time(visitor.language, starts_at, date.time_zone.as_deref());
         is_offered.then_some((date.event_id, when))
     });
@@ -157,18 +142,11 @@ async fn save(visitor: &Visitor, form: &Form, id: &str) -> PageResult {
         let tickets = request.tickets.unwrap_or_default();
         page.form.explain(&mut input, &tickets, refusal)?;
     }
-    Ok(private_html_with(
-        input.status(),
-        &ChangePage { input, ..page },
-    ))
+    Ok(private_html_with(input.status(), &ChangePage { input, ..page }))
 }
 
 /// It follows from the form and the event alone, because a second click finds the order replaced.
-async fn request(
-    visitor: &Visitor,
-    id: &str,
-    input: &mut FormState,
-) -> Result<ReservationChange, Failure> {
+async fn request(visitor: &Visitor, id: &str, input: &mut FormState) -> Result<ReservationChange, Failure> {
     let caller = visitor.person()?;
     let order = caller.send(calls::order_show(id)).await?;
     let mut event = caller.send(calls::event_show(&order.event_id)).await?;
@@ -178,8 +156,7 @@ async fn request(
         event = caller.send(calls::event_show(other)).await?;
     }
     let seats = form::seats(visitor, &event, &tickets, input).await?;
-    let is_extended =
-        input.text("until_before").is_empty() || !input.is("until_before", input.text("until"));
+    let is_extended = input.text("until_before").is_empty() || !input.is("until_before", input.text("until"));
     Ok(ReservationChange {
         event_id,
         tickets: Some(tickets),

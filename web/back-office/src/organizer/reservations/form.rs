@@ -94,19 +94,13 @@ impl Fields {
                     !line.complimentary && line.ticket_type == count.ticket_type
                 }
             });
-            input.set(
-                &count.field,
-                own.map(|line| line.count).sum::<u8>().to_string(),
-            );
+            input.set(&count.field, own.map(|line| line.count).sum::<u8>().to_string());
         }
     }
 
     pub fn tickets(&self, input: &mut FormState) -> Vec<ReservedTickets> {
         let mut tickets = Vec::new();
-        for Count {
-            field, ticket_type, ..
-        } in &self.counts
-        {
+        for Count { field, ticket_type, .. } in &self.counts {
             match input.text(field).parse() {
                 Ok(count) => tickets.push(ReservedTickets {
                     ticket_type: ticket_type.clone(),
@@ -121,27 +115,12 @@ impl Fields {
     }
 
     /// Notes at a field why the API has refused these tickets.
-    pub fn explain(
-        &self,
-        input: &mut FormState,
-        tickets: &[ReservedTickets],
-        refusal: Refusal,
-    ) -> Result<(), Failure> {
-        let (g, k) = (
-            GroupTexts::of(self.language),
-            CounterTexts::of(self.language),
-        );
-        let seats = if input.text("rows").is_empty() {
-            "zone"
-        } else {
-            "rows"
-        };
-        let is_possible =
-            (1..=usize::from(ledger::limits::SEATS_PER_ORDER_MAX)).contains(&total(tickets));
+    pub fn explain(&self, input: &mut FormState, tickets: &[ReservedTickets], refusal: Refusal) -> Result<(), Failure> {
+        let (g, k) = (GroupTexts::of(self.language), CounterTexts::of(self.language));
+        let seats = if input.text("rows").is_empty() { "zone" } else { "rows" };
+        let is_possible = (1..=usize::from(ledger::limits::SEATS_PER_ORDER_MAX)).contains(&total(tickets));
         let (field, why) = match (refusal.code(), refusal.text("field")) {
-            (Some(Code::SEAT_TAKEN), _) if refusal.text("area").is_some() => {
-                ("zone", g.tier_sold_out)
-            }
+            (Some(Code::SEAT_TAKEN), _) if refusal.text("area").is_some() => ("zone", g.tier_sold_out),
             (Some(Code::ALLOWANCE_EXCEEDED), Some("event_id")) => ("date", g.pay_first),
             (Some(Code::SECTION_UNKNOWN), Some("event_id")) => ("date", g.not_on_date),
             (Some(Code::ROLE_MISSING), _) => (seats, g.complimentary_stays),
@@ -149,9 +128,7 @@ impl Fields {
             (Some(Code::SEAT_TAKEN), _) => (seats, g.taken),
             (Some(Code::NOT_ENOUGH_SEATS), _) if self.has_seats => (seats, g.not_together),
             (Some(Code::TOO_MANY_SEATS), _) => (seats, g.too_scattered),
-            (_, Some("tickets")) if refusal.text("reason") == Some("mixed") => {
-                (FIRST_COUNT, g.mixed)
-            }
+            (_, Some("tickets")) if refusal.text("reason") == Some("mixed") => (FIRST_COUNT, g.mixed),
             (_, Some("seat_ids")) => (seats, PageTexts::of(self.language).companion_only),
             (_, Some("tickets")) if is_possible => (COMPLIMENTARY, g.has_promo_code),
             (_, Some("tickets")) => (FIRST_COUNT, g.no_count),
@@ -188,16 +165,10 @@ pub async fn seats(
         });
         let chosen = all.into_iter().find(|it| it.key == input.text("zone"));
         let sections = chosen.map_or(Vec::new(), |it| it.sections);
-        for line in tickets
-            .iter()
-            .filter(|it| it.count > 0 && !sections.is_empty())
-        {
+        for line in tickets.iter().filter(|it| it.count > 0 && !sections.is_empty()) {
             let mut types = event.ticket_types.iter().enumerate();
-            if let Some((number, kind)) =
-                types.find(|(_, it)| line.ticket_type.as_ref() == Some(&it.name))
-                && sections
-                    .iter()
-                    .all(|it| it.excluded_types.contains(&kind.name))
+            if let Some((number, kind)) = types.find(|(_, it)| line.ticket_type.as_ref() == Some(&it.name))
+                && sections.iter().all(|it| it.excluded_types.contains(&kind.name))
             {
                 input.refuse(&format!("count-{number}"), g.type_not_here);
             }
@@ -218,21 +189,13 @@ pub async fn seats(
             let [seats, tickets] = [chosen.ids.len(), total(tickets)].map(|it| it.to_string());
             input.refuse("rows", fill(g.other_count, &[&seats, &tickets]));
         }
-        Err(line) => input.refuse(
-            "rows",
-            fill(CorrectTexts::of(visitor.language).no_seats, &[&line]),
-        ),
+        Err(line) => input.refuse("rows", fill(CorrectTexts::of(visitor.language).no_seats, &[&line])),
     }
     Ok(seats)
 }
 
 /// Keeps the search for the best seats of a new reservation out of the areas.
-pub fn avoid_areas(
-    language: Language,
-    event: &EventView,
-    seats: &mut Seats,
-    input: &mut FormState,
-) {
+pub fn avoid_areas(language: Language, event: &EventView, seats: &mut Seats, input: &mut FormState) {
     if seats.ids.is_empty() && seats.sections.is_empty() && !event.areas.is_empty() {
         let sections = event.sections.iter().filter(|it| it.area.is_none());
         seats.sections = sections.map(|it| it.name.clone()).collect();
@@ -247,20 +210,13 @@ pub fn usual_day(event: &EventView, now: Timestamp) -> String {
     const USUAL_MS: u64 = 14 * 86_400_000;
     let starts_at = event.about.starts_at.as_deref().and_then(text::parse_time);
     let latest = now.plus_ms(USUAL_MS);
-    day_of(
-        event,
-        &text::time(starts_at.unwrap_or(latest).clamp(now, latest)),
-    )
+    day_of(event, &text::time(starts_at.unwrap_or(latest).clamp(now, latest)))
 }
 
 /// The end of the day in the field `until`. A day after the event is a typing error, and a reservation cannot be shortened.
 pub fn until(visitor: &Visitor, event: &EventView, input: &mut FormState) -> String {
     let until = end_of(event, input.text("until"));
-    let last = event
-        .about
-        .ends_at
-        .as_ref()
-        .or(event.about.starts_at.as_ref());
+    let last = event.about.ends_at.as_ref().or(event.about.starts_at.as_ref());
     let today = day_of(event, &text::time(visitor.shop.now()));
     if last.is_some_and(|last| day_of(event, &until) > day_of(event, last).max(today)) {
         input.refuse("until", GroupTexts::of(visitor.language).after_event);
@@ -270,10 +226,7 @@ pub fn until(visitor: &Visitor, event: &EventView, input: &mut FormState) -> Str
 
 /// The value of a date field for a time of the API.
 pub fn day_of(event: &EventView, at: &str) -> String {
-    let mut day = to_field(
-        Some(at),
-        event.about.time_zone.as_deref().unwrap_or_default(),
-    );
+    let mut day = to_field(Some(at), event.about.time_zone.as_deref().unwrap_or_default());
     day.truncate("YYYY-MM-DD".len());
     day
 }

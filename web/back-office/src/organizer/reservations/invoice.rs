@@ -14,8 +14,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use web::shop::format::event_time;
 use web::shop::{
-    Failure, Form, Frame, Id, PageResult, Params, Refusal, Visitor, download, invalid_form,
-    private_html, redirect,
+    Failure, Form, Frame, Id, PageResult, Params, Refusal, Visitor, download, invalid_form, private_html, redirect,
 };
 
 use super::form::{day_of, end_of};
@@ -74,10 +73,7 @@ impl InvoicePage {
             .bank_details
             .or_else(|| Some(account_lines(house.face.bank_account.as_ref()?, language)))
             .unwrap_or_default();
-        input.set(
-            "bank_details",
-            latest.map_or(&house_bank, |it| &it.bank_details),
-        );
+        input.set("bank_details", latest.map_or(&house_bank, |it| &it.bank_details));
         let until = text::parse_time(&view.until).unwrap_or(shop.now());
         let current = latest.filter(|it| it.current);
         let due = current.and_then(|it| text::parse_time(&it.due_at));
@@ -96,11 +92,7 @@ impl InvoicePage {
             o: OrganizerTexts::of(language),
             g,
             r: ReceiptTexts::of(language),
-            when: event_time(
-                language,
-                about.starts_at.as_deref(),
-                about.time_zone.as_deref(),
-            ),
+            when: event_time(language, about.starts_at.as_deref(), about.time_zone.as_deref()),
             line: ReservationLine::new(language, &event, &view),
             event,
             can_mail: shop.state.config.shop.sends_mail && view.email.is_some(),
@@ -114,10 +106,7 @@ impl InvoicePage {
         if self.house_bank.is_empty() || self.input.text("bank_details") == self.house_bank {
             return self.g.bank_details_more.to_owned();
         }
-        fill(
-            self.g.bank_details_of_house,
-            &[&self.house_bank.replace('\n', ", ")],
-        )
+        fill(self.g.bank_details_of_house, &[&self.house_bank.replace('\n', ", ")])
     }
 }
 

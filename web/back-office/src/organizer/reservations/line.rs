@@ -35,11 +35,7 @@ impl ReservationLine {
             format!("{} × {name}", line.count)
         });
         let who = view.name.as_ref().or(view.email.as_ref());
-        let until = event_time(
-            language,
-            Some(&view.until),
-            event.about.time_zone.as_deref(),
-        );
+        let until = event_time(language, Some(&view.until), event.about.time_zone.as_deref());
         Self {
             id: view.order_id.clone(),
             number: view.number.clone(),

@@ -10,8 +10,7 @@ use locale::format::known;
 use serde::Deserialize;
 use web::shop::visitor::language::in_region;
 use web::shop::{
-    Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, invalid_form, private_html,
-    redirect,
+    Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, invalid_form, private_html, redirect,
 };
 
 use super::form::{self, Fields};
@@ -58,9 +57,7 @@ impl ListPage {
             o: OrganizerTexts::of(language),
             g,
             k: CounterTexts::of(language),
-            lines: lines
-                .map(|it| ReservationLine::new(language, &event, it))
-                .collect(),
+            lines: lines.map(|it| ReservationLine::new(language, &event, it)).collect(),
             has_more: list.more,
             can_mail: shop.state.config.shop.sends_mail,
             languages: Language::all().collect(),

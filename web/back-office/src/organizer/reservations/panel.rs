@@ -44,14 +44,10 @@ impl ReservationPanel {
             Err(refusal) if refusal.is(Code::NOT_FOUND) => return Ok(None),
             view => view?,
         };
-        let (language, zone) = (
-            visitor.language,
-            event.about.time_zone.as_deref().unwrap_or_default(),
-        );
+        let (language, zone) = (visitor.language, event.about.time_zone.as_deref().unwrap_or_default());
         let g = GroupTexts::of(language);
         let invoices = view.invoices.iter().rev().map(|invoice| {
-            let due =
-                text::parse_time(&invoice.due_at).map(|at| LocalTime::new(at, zone).date(language));
+            let due = text::parse_time(&invoice.due_at).map(|at| LocalTime::new(at, zone).date(language));
             let amount = price(language, invoice.price.amount, &invoice.price.currency);
             let words = if invoice.current {
                 fill(g.invoice_due, &[&amount, &due.unwrap_or_default()])
@@ -91,11 +87,7 @@ impl ReservationPanel {
 }
 
 /// Missing answers do not stop a payment at the box office, because a bank transfer has arrived anyway.
-async fn lacks_answers(
-    visitor: &Visitor,
-    event: &EventView,
-    view: &ReservationView,
-) -> Result<bool, Failure> {
+async fn lacks_answers(visitor: &Visitor, event: &EventView, view: &ReservationView) -> Result<bool, Failure> {
     let has_questions = event.about.questions.iter().flatten().next().is_some();
     if !has_questions || !matches!(&*view.status, "pending" | "paid") {
         return Ok(false);

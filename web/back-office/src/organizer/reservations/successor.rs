@@ -42,9 +42,7 @@ async fn successor(visitor: &Visitor, id: &str, failure: Failure) -> Result<Stri
     let failure = match failure {
         // Its text is for buyers whose time has run out.
         Failure::Refused(refusal) if refusal.is(Code::ORDER_OVER) => Failure::NotFound,
-        Failure::Refused(refusal) if refusal.is_any(&[Code::ORDER_UNKNOWN, Code::HOLD_EXPIRED]) => {
-            refusal.into()
-        }
+        Failure::Refused(refusal) if refusal.is_any(&[Code::ORDER_UNKNOWN, Code::HOLD_EXPIRED]) => refusal.into(),
         Failure::NotFound => Failure::NotFound,
         other => return Err(other),
     };

@@ -3,8 +3,7 @@
 use std::collections::BTreeMap;
 
 use api_types::restore::{
-    RestoreAnswer, RestoreAnswerKind, RestoreDecision, RestoreQuestion, RestoreTicket,
-    RestoredEvent,
+    RestoreAnswer, RestoreAnswerKind, RestoreDecision, RestoreQuestion, RestoreTicket, RestoredEvent,
 };
 use catalogue::text;
 use locale::format::{LocalTime, fill, price};

@@ -77,11 +77,7 @@ impl Clock<'_> {
 
     fn restored(&self, at: &str) -> String {
         let (r, (at, is_today)) = (RestoredTexts::of(self.language), self.local(at));
-        let words = if is_today {
-            r.restored_today
-        } else {
-            r.restored_on
-        };
+        let words = if is_today { r.restored_today } else { r.restored_on };
         let clock = at.with_zone(at.clock(self.language));
         fill(words, &[&at.day(self.language), &clock])
     }
@@ -131,11 +127,7 @@ pub fn title(language: Language, list: &LossList) -> String {
 impl Losses {
     pub fn of(language: Language, zone: &str, now: Timestamp, list: LossList) -> Self {
         let r = RestoredTexts::of(language);
-        let clock = Clock {
-            language,
-            zone,
-            now,
-        };
+        let clock = Clock { language, zone, now };
         let unread = list.unread_accounts.iter().map(|it| &it.provider);
         let providers = list.providers.iter().chain(unread);
         let providers: BTreeSet<_> = providers.map(|it| provider_name(it)).collect();
@@ -143,10 +135,7 @@ impl Losses {
         let bold = |at| format!("<b>{}</b>", clock.time(at));
         let mut period = fill(r.backup_from, &[&bold(&list.backup_at)]);
         if let Some(at) = &list.last_payment_at {
-            period = format!(
-                "{period} {}",
-                fill(r.last_payment, &[&providers, &bold(at)])
-            );
+            period = format!("{period} {}", fill(r.last_payment, &[&providers, &bold(at)]));
         }
         let [page, pages] = [list.page, list.pages].map(|it| number(language, it));
         Self {
@@ -199,16 +188,11 @@ fn effects(language: Language, list: &LossList) -> Vec<(String, String)> {
     let r = RestoredTexts::of(language);
     let sums = list.lost_amounts.iter().map(|it| amount(language, it));
     let counted = [
-        (
-            r.refunded,
-            list.lost_payments,
-            Vec::from_iter(sums).join(", "),
-        ),
+        (r.refunded, list.lost_payments, Vec::from_iter(sums).join(", ")),
         (r.emailed, list.emails, String::new()),
     ];
     let counted = counted.into_iter().filter(|(_, count, _)| *count > 0);
-    let counted =
-        counted.map(|(words, count, sum)| (fill(words, &[&number(language, count)]), sum));
+    let counted = counted.map(|(words, count, sum)| (fill(words, &[&number(language, count)]), sum));
     let start = if has_unread(list, UnreadAccountCause::Unreachable) {
         r.stay_paused
     } else {

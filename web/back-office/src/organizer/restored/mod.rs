@@ -16,10 +16,7 @@ use askama::Template;
 use locale::format::fill;
 use serde::Deserialize;
 use web::shop::format::number;
-use web::shop::{
-    Failure, Form, Frame, PageResult, Params, Refusal, Visitor, form_status, private_html_with,
-    redirect,
-};
+use web::shop::{Failure, Form, Frame, PageResult, Params, Refusal, Visitor, form_status, private_html_with, redirect};
 
 use self::decisions::Decision;
 use self::losses::Losses;

@@ -15,8 +15,9 @@ use web::shop::Pages;
 
 pub fn routes() -> Pages {
     let path = "/organizer/events/{id}/review";
-    Pages::at_operator_domain()
-        .page(path, page::show)
-        .form(page::act)
-        .edit(&format!("{path}/rules"), rules::show, rules::act)
+    Pages::at_operator_domain().page(path, page::show).form(page::act).edit(
+        &format!("{path}/rules"),
+        rules::show,
+        rules::act,
+    )
 }

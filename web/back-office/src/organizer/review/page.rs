@@ -8,9 +8,7 @@ use catalogue::text;
 use locale::format::{LocalTime, fill, number, price};
 use serde::Deserialize;
 use web::shop::own_path::encode;
-use web::shop::{
-    Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, private_html, redirect,
-};
+use web::shop::{Failure, Form, Frame, Id, Language, PageResult, Params, Visitor, private_html, redirect};
 
 use super::reasons::Line;
 use crate::organizer::event::require_own;
@@ -155,9 +153,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         }
         _ => return Err(Failure::BadForm),
     }
-    Ok(redirect(&format!(
-        "/organizer/events/{id}/review?done={action}"
-    )))
+    Ok(redirect(&format!("/organizer/events/{id}/review?done={action}")))
 }
 
 /// Context of all texts of the page.
@@ -222,17 +218,9 @@ impl Words<'_> {
         let Price { amount, currency } = &group.price;
         Chosen {
             score: group.score,
-            title: if group.score >= PROBABLE {
-                r.probably
-            } else {
-                r.perhaps
-            },
+            title: if group.score >= PROBABLE { r.probably } else { r.perhaps },
             comes: self.comes(group),
-            seats: group
-                .orders
-                .iter()
-                .flat_map(|order| order.seats.clone())
-                .collect(),
+            seats: group.orders.iter().flat_map(|order| order.seats.clone()).collect(),
             longest: reasons.iter().map(|line| line.length).max().unwrap_or(1),
             reasons,
             orders: group.orders.iter().map(order).collect(),

@@ -60,9 +60,7 @@ fn describe(t: &ReviewTexts, reason: &ReviewReason) -> (String, String) {
                 (fill(t.address_pattern, &[&count]), from_to)
             }
         },
-        "passed_on" if variant == Some("one_recipient") => {
-            in_group(fill(t.one_recipient, &[&count]))
-        }
+        "passed_on" if variant == Some("one_recipient") => in_group(fill(t.one_recipient, &[&count])),
         "passed_on" => in_group(fill(t.passed_on, &[&count])),
         "at_once" => in_group(fill(t.at_once, &[&count])),
         "many_events" => {

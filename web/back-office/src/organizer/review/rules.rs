@@ -2,14 +2,13 @@
 
 use api_types::client::calls;
 use api_types::review::{
-    ReviewHits, ReviewRulesChange, ReviewRulesView, ReviewSignPoints, ReviewSignView, ReviewTrial,
-    ReviewTrialRequest,
+    ReviewHits, ReviewRulesChange, ReviewRulesView, ReviewSignPoints, ReviewSignView, ReviewTrial, ReviewTrialRequest,
 };
 use askama::Template;
 use locale::format::{fill, number};
 use web::shop::{
-    Caller, Done, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor,
-    form_status, invalid_form, private_html, private_html_with, redirect,
+    Caller, Done, Failure, Form, Frame, Id, Language, PageResult, Params, Refusal, Visitor, form_status, invalid_form,
+    private_html, private_html_with, redirect,
 };
 
 use super::reasons::meaning;
@@ -65,10 +64,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
     let r = ReviewTexts::of(visitor.language);
     let rules = read_rules(visitor, &id).await?;
     let mut input = FormState::of(&form);
-    let revision: u64 = input
-        .get("revision")
-        .parse()
-        .map_err(|_| Failure::BadForm)?;
+    let revision: u64 = input.get("revision").parse().map_err(|_| Failure::BadForm)?;
     let change = read_form(&rules, &mut input, r.not_a_number);
     if form.get("action") == "save"
         && let Some(ReviewTrialRequest { threshold, signs }) = change
@@ -80,9 +76,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
         };
         match caller.send(calls::review_rules_change(&id, &change)).await {
             Ok(_) => {
-                return Ok(redirect(&format!(
-                    "/organizer/events/{id}/review/rules?done=save"
-                )));
+                return Ok(redirect(&format!("/organizer/events/{id}/review/rules?done=save")));
             }
             Err(refusal) => {
                 let refused = refused(r, refusal)?;
@@ -121,11 +115,7 @@ fn fill_form(rules: &ReviewRulesView) -> FormState {
 }
 
 /// The entered values, as the API expects them. `None` if a field has no number.
-fn read_form(
-    rules: &ReviewRulesView,
-    input: &mut FormState,
-    why: &str,
-) -> Option<ReviewTrialRequest> {
+fn read_form(rules: &ReviewRulesView, input: &mut FormState, why: &str) -> Option<ReviewTrialRequest> {
     let mut points = |field: &str, min: u8| {
         let number = input.text(field).parse::<u8>().ok();
         let number = number.filter(|number| (min..=POINTS_MAX).contains(number));
@@ -151,12 +141,7 @@ fn read_form(
 
 impl RulesPage {
     /// With a trial of what was typed.
-    async fn new(
-        visitor: &Visitor,
-        id: String,
-        rules: ReviewRulesView,
-        mut input: FormState,
-    ) -> Result<Self, Failure> {
+    async fn new(visitor: &Visitor, id: String, rules: ReviewRulesView, mut input: FormState) -> Result<Self, Failure> {
         let caller = visitor.person()?;
         let (language, r) = (visitor.language, ReviewTexts::of(visitor.language));
         let change = read_form(&rules, &mut input, r.not_a_number);

@@ -6,10 +6,7 @@ use askama::Template;
 use catalogue::text;
 use locale::format::{LocalTime, fill};
 use web::shop::own_path::encode;
-use web::shop::{
-    Done, Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html,
-    redirect,
-};
+use web::shop::{Done, Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect};
 
 use super::choose::{ROWS_BYTES_MAX, count, load};
 use super::naming::{read_time, zone_name};
@@ -129,9 +126,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
             match caller.send(calls::seats_change(&id, &request)).await {
                 Ok(_) => return Ok(done(action)),
                 Err(refusal) if refusal.text("field") == Some("name") => return Ok(done("gone")),
-                Err(refusal) if refusal.text("field") == Some("release_at") => {
-                    SeatingTexts::of(language).wrong_time
-                }
+                Err(refusal) if refusal.text("field") == Some("release_at") => SeatingTexts::of(language).wrong_time,
                 Err(refusal) => return Err(refusal.into()),
             }
         }

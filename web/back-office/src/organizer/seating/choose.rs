@@ -13,8 +13,7 @@ use serde::Deserialize;
 use web::shop::own_path::encode;
 use web::shop::pages::seats::{MapFrame, legend};
 use web::shop::{
-    Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Shop, Visitor, invalid_form,
-    private_html, redirect,
+    Caller, Failure, Form, Frame, Id, Language, PageResult, Params, Shop, Visitor, invalid_form, private_html, redirect,
 };
 
 use super::keep::keep;
@@ -79,11 +78,7 @@ pub struct SeatsQuery {
 }
 
 /// An event of the organizer's with its seats.
-pub async fn load(
-    shop: &Shop,
-    caller: &Caller,
-    id: &str,
-) -> Result<(EventView, EventSeats), Failure> {
+pub async fn load(shop: &Shop, caller: &Caller, id: &str) -> Result<(EventView, EventSeats), Failure> {
     require_own(caller, id).await?;
     let event = caller.send(calls::event_show(id)).await?;
     let seats = EventSeats::load(shop, caller, &event).await?;
@@ -174,9 +169,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id) -> PageResult {
             caller.send(calls::seats_change(&id, &request)).await?;
         }
         _ => {
-            let kept = ["block", "basket"]
-                .into_iter()
-                .filter(|name| !input.is(name, ""));
+            let kept = ["block", "basket"].into_iter().filter(|name| !input.is(name, ""));
             let kept = kept.map(|name| format!("&{name}={}", encode(input.get(name))));
             return Ok(redirect(&format!("{own}{}", kept.collect::<String>())));
         }

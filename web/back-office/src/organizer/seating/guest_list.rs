@@ -31,8 +31,7 @@ impl GuestList {
         file: Option<Bytes>,
     ) -> Result<Self, Failure> {
         let (language, has_file) = (visitor.language, file.is_some());
-        let names =
-            (!input.text("names").is_empty()).then(|| Bytes::from(input.get("names").to_owned()));
+        let names = (!input.text("names").is_empty()).then(|| Bytes::from(input.get("names").to_owned()));
         let mut list = Self::default();
         for (content, is_typed) in [(names, true), (file, false)] {
             let Some(content) = content else { continue };

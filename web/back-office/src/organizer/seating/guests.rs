@@ -17,8 +17,8 @@ use web::shop::categories::Category;
 use web::shop::places::{names_of_order, of_seat};
 use web::shop::texts::problem_text;
 use web::shop::{
-    Form, Frame, Id, Language, PageResult, Params, Refusal, Shop, Visitor, invalid_form,
-    private_html, private_html_with,
+    Form, Frame, Id, Language, PageResult, Params, Refusal, Shop, Visitor, invalid_form, private_html,
+    private_html_with,
 };
 
 use super::choose::{load, refusal};
@@ -133,8 +133,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, request: Request) ->
     let caller = visitor.person()?;
     let (event, seats) = load(&visitor.shop, caller, &id).await?;
     let language = visitor.language;
-    let Upload { mut input, file } =
-        Upload::read(visitor, &form, request, BodyRule::GUEST_LIST, &id).await?;
+    let Upload { mut input, file } = Upload::read(visitor, &form, request, BodyRule::GUEST_LIST, &id).await?;
     let list = GuestList::read(visitor, &id, &mut input, file).await?;
     let (guests, count) = (&list.guests, tickets(&list.guests));
     let Some(places) = places(visitor, &event, &seats, count, &mut input) else {
@@ -149,10 +148,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, request: Request) ->
     if has_changed(&mut input, &(guests, names)) || !is_confirmed {
         return Ok(private_html(&GuestsPage {
             lines: proposed(&visitor.shop, language, &event, guests, &places),
-            button: fill(
-                SeatingTexts::of(language).give_now,
-                &[&number(language, count as u64)],
-            ),
+            button: fill(SeatingTexts::of(language).give_now, &[&number(language, count as u64)]),
             is_outdated: is_confirmed,
             list,
             ..GuestsPage::new(visitor, &event, input)
@@ -167,12 +163,7 @@ pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, request: Request) ->
 }
 
 /// The form's key is not the `Idempotency-Key`, because the form can be sent again with further guests.
-fn list_request(
-    language: Language,
-    key: &str,
-    guests: &[GuestRequest],
-    places: Places,
-) -> GuestListRequest {
+fn list_request(language: Language, key: &str, guests: &[GuestRequest], places: Places) -> GuestListRequest {
     let (mut seat_ids, sections) = match places {
         Places::Seats(seats) => (seats, Vec::new()),
         Places::Best(sections) => (Vec::new(), sections),
@@ -199,10 +190,7 @@ fn places(
     let s = SeatingTexts::of(language);
     let places = if input.text("rows").is_empty() {
         let all = categories(visitor, event);
-        match all
-            .iter()
-            .find(|it| all.len() == 1 || it.key == input.get("zone"))
-        {
+        match all.iter().find(|it| all.len() == 1 || it.key == input.get("zone")) {
             Some(category) => {
                 let names = category.sections.iter().map(|section| section.name.clone());
                 Some(Places::Best(names.collect()))
@@ -238,13 +226,7 @@ fn way(s: &SeatingTexts, guest: &GuestRequest) -> String {
     }
 }
 
-fn proposed(
-    shop: &Shop,
-    language: Language,
-    event: &EventView,
-    guests: &[GuestRequest],
-    places: &Places,
-) -> Vec<Line> {
+fn proposed(shop: &Shop, language: Language, event: &EventView, guests: &[GuestRequest], places: &Places) -> Vec<Line> {
     let (t, s) = (PageTexts::of(language), SeatingTexts::of(language));
     let line = |(at, guest): (usize, &GuestRequest)| {
         let seat = match places {
@@ -278,12 +260,7 @@ struct Outcome {
 }
 
 impl Outcome {
-    fn of(
-        language: Language,
-        event: &EventView,
-        guests: &[GuestRequest],
-        orders: Vec<GuestOrderResult>,
-    ) -> Self {
+    fn of(language: Language, event: &EventView, guests: &[GuestRequest], orders: Vec<GuestOrderResult>) -> Self {
         let (t, s) = (PageTexts::of(language), SeatingTexts::of(language));
         let mut outcome = Self::default();
         for result in orders {

@@ -27,10 +27,7 @@ pub async fn keep(
     mut input: FormState,
 ) -> PageResult {
     let caller = visitor.person()?;
-    let (s, k) = (
-        SeatingTexts::of(visitor.language),
-        CounterTexts::of(visitor.language),
-    );
+    let (s, k) = (SeatingTexts::of(visitor.language), CounterTexts::of(visitor.language));
     let name = input.text("name").to_owned();
     if name.is_empty() {
         input.refuse("name", s.no_name);
@@ -84,12 +81,7 @@ pub async fn keep(
             let page = ChosenPage::new(visitor, &event, seats, chosen, input).await?;
             Ok(invalid_form(&page))
         }
-        [order] => Ok(redirect(&format!(
-            "/organizer/orders/{order}?done=reserved"
-        ))),
-        _ => Ok(redirect(&format!(
-            "/organizer/orders?text={}",
-            encode(&name)
-        ))),
+        [order] => Ok(redirect(&format!("/organizer/orders/{order}?done=reserved"))),
+        _ => Ok(redirect(&format!("/organizer/orders?text={}", encode(&name)))),
     }
 }

@@ -88,8 +88,7 @@ pub async fn block(
     };
     match refusal.text("field") {
         Some("name") => {
-            let [chars, blocks] = [BLOCK_NAME_CHARS_MAX, BLOCKS_PER_EVENT_MAX]
-                .map(|max| number(language, max as u64));
+            let [chars, blocks] = [BLOCK_NAME_CHARS_MAX, BLOCKS_PER_EVENT_MAX].map(|max| number(language, max as u64));
             input.refuse("block", fill(s.wrong_block_name, &[&chars, &blocks]));
         }
         Some("release_at") => input.refuse("release_at", s.wrong_time),
@@ -109,11 +108,7 @@ pub fn zone_name(event: &EventView) -> &str {
 ///
 /// # Errors
 /// The text for a field that contains no time.
-pub fn read_time(
-    language: Language,
-    event: &EventView,
-    typed: &str,
-) -> Result<Option<String>, &'static str> {
+pub fn read_time(language: Language, event: &EventView, typed: &str) -> Result<Option<String>, &'static str> {
     if typed.trim().is_empty() {
         return Ok(None);
     }

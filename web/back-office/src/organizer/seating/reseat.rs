@@ -6,9 +6,7 @@
 use std::collections::BTreeMap;
 
 use api_types::after_sale::{KeptOrder, ReseatedOrder, ReseatingRequest};
-use api_types::batches::{
-    ItemStatus, OrderMove, OrderMoveResult, ReseatingApplyRequest, TicketMove,
-};
+use api_types::batches::{ItemStatus, OrderMove, OrderMoveResult, ReseatingApplyRequest, TicketMove};
 use api_types::client::calls;
 use api_types::events::EventView;
 use api_types::problem::Code;
@@ -20,10 +18,7 @@ use serde::Deserialize;
 use web::shop::own_path::encode;
 use web::shop::places::{names, of_seat};
 use web::shop::texts::problem_text;
-use web::shop::{
-    Failure, Form, Frame, Id, Language, PageResult, Params, Shop, Visitor, private_html_with,
-    redirect,
-};
+use web::shop::{Failure, Form, Frame, Id, Language, PageResult, Params, Shop, Visitor, private_html_with, redirect};
 
 use super::choose::{count, load, refusal};
 use super::words::Chosen;
@@ -153,9 +148,7 @@ async fn page(visitor: &Visitor, id: &str, rows: &str, outcome: Outcome) -> Page
     let (None, Ok(chosen)) = (refusal(language, &chosen), chosen) else {
         // That page says what is wrong with the rows.
         let rows = encode(rows);
-        return Ok(redirect(&format!(
-            "/organizer/events/{id}/seats?rows={rows}"
-        )));
+        return Ok(redirect(&format!("/organizer/events/{id}/seats?rows={rows}")));
     };
     let request = ReseatingRequest {
         seats: chosen.ids.clone(),
@@ -167,8 +160,7 @@ async fn page(visitor: &Visitor, id: &str, rows: &str, outcome: Outcome) -> Page
     } else {
         StatusCode::CONFLICT
     };
-    let line =
-        |order: &ReseatedOrder| Line::new(shop, language, &event, &chosen.rows, order, &outcome);
+    let line = |order: &ReseatedOrder| Line::new(shop, language, &event, &chosen.rows, order, &outcome);
     let t = PageTexts::of(language);
     let reservation = |kept: KeptOrder| Reservation {
         seats: seat_names(shop, t, &event, kept.seats.iter()),
@@ -200,12 +192,7 @@ async fn page(visitor: &Visitor, id: &str, rows: &str, outcome: Outcome) -> Page
 }
 
 /// Seats in a sentence: `Stalls F 12 and F 13`.
-fn seat_names<'a>(
-    shop: &Shop,
-    t: &PageTexts,
-    event: &EventView,
-    ids: impl Iterator<Item = &'a String>,
-) -> String {
+fn seat_names<'a>(shop: &Shop, t: &PageTexts, event: &EventView, ids: impl Iterator<Item = &'a String>) -> String {
     let places = ids.filter_map(|id| of_seat(shop, event, id));
     names(t, &places.collect::<Vec<_>>())
 }
@@ -267,23 +254,14 @@ impl Line {
         let ids: Vec<&str> = tickets.iter().map(|ticket| &*ticket.ticket_id).collect();
         Self {
             from: seat_names(shop, t, event, tickets.iter().map(|ticket| &ticket.from)),
-            to: seat_names(
-                shop,
-                t,
-                event,
-                tickets.iter().filter_map(|ticket| ticket.to.as_ref()),
-            ),
+            to: seat_names(shop, t, event, tickets.iter().filter_map(|ticket| ticket.to.as_ref())),
             note: match order.error.as_deref() {
                 Some(error) if error == Code::TICKET_USED.error => s.used,
                 Some(_) => s.no_room,
                 None if !order.together => s.apart,
                 None => "",
             },
-            failed: outcome
-                .failed
-                .get(&order.order_id)
-                .cloned()
-                .unwrap_or_default(),
+            failed: outcome.failed.get(&order.order_id).cloned().unwrap_or_default(),
             value: move_value(order).unwrap_or_default(),
             map: format!(
                 "/organizer/orders/{}/move?tickets={}&rows={}",

@@ -52,11 +52,7 @@ impl EventSeats {
     ///
     /// # Errors
     /// The first line that names no seats.
-    pub fn choose<'a>(
-        &self,
-        rows: &str,
-        ids: impl Iterator<Item = &'a str>,
-    ) -> Result<Chosen, String> {
+    pub fn choose<'a>(&self, rows: &str, ids: impl Iterator<Item = &'a str>) -> Result<Chosen, String> {
         let held = held_back::read(self.hall(), rows)?;
         let named = held_back::ids(self.hall(), &held).into_iter();
         // Seats of another event are left out.
@@ -82,12 +78,7 @@ impl EventSeats {
     /// How many of the seats are free, taken and not for sale, in words.
     pub fn states(&self, language: Language, ids: &[String]) -> Vec<String> {
         let s = SeatingTexts::of(language);
-        let texts = [
-            ('A', s.free),
-            ('H', s.reserved),
-            ('S', s.sold),
-            ('B', s.blocked),
-        ];
+        let texts = [('A', s.free), ('H', s.reserved), ('S', s.sold), ('B', s.blocked)];
         let count = |letter| {
             let states = ids.iter().filter_map(|id| self.map.state(id));
             states.filter(|state| *state == letter).count() as u64

@@ -12,10 +12,7 @@ use back_office::translations::{chars_max, fits_name, read};
 use locale::format::fill;
 use serde::Deserialize;
 use serde_json::json;
-use web::shop::{
-    Failure, Form, Frame, Language, PageResult, Params, Refusal, Visitor, invalid_form,
-    private_html,
-};
+use web::shop::{Failure, Form, Frame, Language, PageResult, Params, Refusal, Visitor, invalid_form, private_html};
 
 pub use self::notice::OutdatedNotice;
 use self::originals::Kind;
@@ -66,11 +63,7 @@ struct Outdated {
 impl OutdatedNotice {
     pub fn of(language: Language, owner: &Owner) -> Self {
         let root = owner.path();
-        Self::new(
-            language,
-            &originals_of(language, owner),
-            root.trim_end_matches("/live"),
-        )
+        Self::new(language, &originals_of(language, owner), root.trim_end_matches("/live"))
     }
 }
 
@@ -150,9 +143,7 @@ pub async fn save(visitor: &Visitor, form: Form, owner: Owner) -> PageResult {
         &back,
     );
     let explain = |refusal: &Refusal| {
-        let is_about_them = refusal
-            .text("field")
-            .is_some_and(|it| it.ends_with("translations"));
+        let is_about_them = refusal.text("field").is_some_and(|it| it.ends_with("translations"));
         (is_about_them || refusal.status == 413).then_some(("form", t.refused))
     };
     let saved = page.input.submit(change, explain).await?;
@@ -190,9 +181,7 @@ impl TranslationsPage {
                 label: known.map_or(t.earlier_text, |it| it.label),
                 is_name: kind == Kind::Name,
                 is_markdown: kind == Kind::Markdown,
-                is_long: kind != Kind::Name
-                    || original.contains('\n')
-                    || original.chars().count() > LINE_CHARS_MAX,
+                is_long: kind != Kind::Name || original.contains('\n') || original.chars().count() > LINE_CHARS_MAX,
                 original: original.to_owned(),
                 original_field,
                 field,

@@ -72,11 +72,7 @@ impl Originals {
         for page in LegalPage::ALL {
             all.add(page.title(language), &face[page.name()], Kind::Markdown);
         }
-        all.add(
-            HouseTexts::of(language).email_text,
-            &face["email_text"],
-            Kind::Markdown,
-        );
+        all.add(HouseTexts::of(language).email_text, &face["email_text"], Kind::Markdown);
         all
     }
 

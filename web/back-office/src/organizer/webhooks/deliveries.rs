@@ -35,9 +35,7 @@ impl Delivery {
 }
 
 pub fn result(w: &WebhookTexts, attempt: &DeliveryAttempt) -> String {
-    let status = attempt
-        .status
-        .map_or(String::new(), |status| status.to_string());
+    let status = attempt.status.map_or(String::new(), |status| status.to_string());
     match (attempt.outcome, attempt.status) {
         (DeliveryOutcome::Delivered, _) => fill(w.delivered, &[&status]),
         (DeliveryOutcome::Rejected, Some(300..400)) => fill(w.redirected, &[&status]),

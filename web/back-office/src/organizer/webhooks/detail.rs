@@ -5,8 +5,7 @@ use std::time::Duration;
 use api_types::client::calls;
 use api_types::problem::Code;
 use api_types::subscriptions::{
-    DeliveryAttempt, DeliveryOutcome, ReplayRequest, ResendRequest, SignatureScheme,
-    SubscriptionChange,
+    DeliveryAttempt, DeliveryOutcome, ReplayRequest, ResendRequest, SignatureScheme, SubscriptionChange,
 };
 use askama::Template;
 use axum::extract::Path;
@@ -16,8 +15,7 @@ use serde::Deserialize;
 use web::shop::own_path::encode;
 use web::shop::visitor::HOUSE_HEADER;
 use web::shop::{
-    Caller, Failure, Form, Frame, PageResult, Params, Refusal, Shop, Visitor, invalid_form,
-    private_html, redirect,
+    Caller, Failure, Form, Frame, PageResult, Params, Refusal, Shop, Visitor, invalid_form, private_html, redirect,
 };
 
 use super::deliveries::{self, Delivery};
@@ -154,11 +152,7 @@ impl DetailPage {
     }
 }
 
-pub async fn show(
-    visitor: &Visitor,
-    Path(id): Path<String>,
-    Params(query): Params<DetailQuery>,
-) -> PageResult {
+pub async fn show(visitor: &Visitor, Path(id): Path<String>, Params(query): Params<DetailQuery>) -> PageResult {
     let page = DetailPage::read(visitor, &id, &query).await?;
     Ok(private_html(&page))
 }
@@ -186,9 +180,7 @@ pub async fn act(visitor: &Visitor, form: Form, Path(id): Path<String>) -> PageR
         }
         "test" => send_test(caller, &id, &form).await,
         "resend" => resend(caller, &id, &form).await,
-        "replay" => replay(&visitor.shop, caller, &id, &form)
-            .await
-            .map(|()| done),
+        "replay" => replay(&visitor.shop, caller, &id, &form).await.map(|()| done),
         _ => return Err(Failure::BadForm),
     };
     let refusal = match outcome {
@@ -209,20 +201,13 @@ pub async fn act(visitor: &Visitor, form: Form, Path(id): Path<String>) -> PageR
         (_, Some(Code::WEBHOOK_MESSAGES_MAX)) => {
             page.notice = Some(Notice::Failed(w.queue_full.to_owned()));
         }
-        (_, Some(Code::WEBHOOK_CHANGED)) => {
-            page.notice = Some(Notice::Failed(w.conflict.to_owned()))
-        }
+        (_, Some(Code::WEBHOOK_CHANGED)) => page.notice = Some(Notice::Failed(w.conflict.to_owned())),
         _ => return Err(refusal.into()),
     }
     Ok(invalid_form(&page))
 }
 
-async fn member_name(
-    caller: &Caller,
-    w: &WebhookTexts,
-    house: &str,
-    id: &str,
-) -> Result<String, Refusal> {
+async fn member_name(caller: &Caller, w: &WebhookTexts, house: &str, id: &str) -> Result<String, Refusal> {
     let call = calls::members_list().header(HOUSE_HEADER, house);
     let mut members = caller.send(call).await?.members.into_iter();
     Ok(match members.find(|member| member.member_id == id) {

@@ -9,9 +9,7 @@ use axum::extract::Path;
 use web::shop::format::event_time;
 use web::shop::own_path::encode;
 use web::shop::visitor::HOUSE_HEADER;
-use web::shop::{
-    Failure, Form, Frame, PageResult, Refusal, Visitor, invalid_form, private_html, redirect,
-};
+use web::shop::{Failure, Form, Frame, PageResult, Refusal, Visitor, invalid_form, private_html, redirect};
 
 use super::PATH;
 use super::fact_types::{self, TypeGroup};
@@ -46,12 +44,7 @@ struct FormPage {
 
 impl FormPage {
     /// `id` is `None` for a new webhook.
-    async fn read(
-        visitor: &Visitor,
-        id: Option<&str>,
-        input: FormState,
-        types: &[&str],
-    ) -> Result<Self, Failure> {
+    async fn read(visitor: &Visitor, id: Option<&str>, input: FormState, types: &[&str]) -> Result<Self, Failure> {
         let w = WebhookTexts::of(visitor.language);
         Ok(Self {
             frame: visitor.frame(if id.is_some() { w.edit_title } else { w.add }),
@@ -166,12 +159,7 @@ pub async fn save(visitor: &Visitor, form: Form, Path(id): Path<String>) -> Page
 }
 
 /// Shows the form again with its input. `refusal` is `None` if no type was selected, which the API would take for the default types.
-async fn refused(
-    visitor: &Visitor,
-    id: Option<&str>,
-    form: &Form,
-    refusal: Option<Refusal>,
-) -> PageResult {
+async fn refused(visitor: &Visitor, id: Option<&str>, form: &Form, refusal: Option<Refusal>) -> PageResult {
     let types: Vec<&str> = form.all("types").collect();
     let mut page = FormPage::read(visitor, id, FormState::of(form), &types).await?;
     let w = page.w;

@@ -30,11 +30,7 @@ pub fn routes() -> Pages {
         .form(form::create)
         .page("/organizer/house/webhooks/{id}", detail::show)
         .form(detail::act)
-        .edit(
-            "/organizer/house/webhooks/{id}/edit",
-            form::show_edit,
-            form::save,
-        )
+        .edit("/organizer/house/webhooks/{id}/edit", form::show_edit, form::save)
         .page("/organizer/house/webhooks/{id}/secret", secret::show)
         .form(secret::rotate)
         .page("/organizer/house/webhooks/{id}/delete", delete::show)

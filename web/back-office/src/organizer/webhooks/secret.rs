@@ -37,11 +37,7 @@ pub struct SecretQuery {
     rotated: bool,
 }
 
-pub async fn show(
-    visitor: &Visitor,
-    Path(id): Path<String>,
-    Params(query): Params<SecretQuery>,
-) -> PageResult {
+pub async fn show(visitor: &Visitor, Path(id): Path<String>, Params(query): Params<SecretQuery>) -> PageResult {
     let caller = visitor.person()?;
     let webhook = caller.send(calls::subscription_show(&id)).await?;
     let secret = caller.send(calls::subscription_secret(&id));

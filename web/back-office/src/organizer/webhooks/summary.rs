@@ -58,12 +58,7 @@ pub struct Summary {
 }
 
 impl Summary {
-    pub async fn read(
-        caller: &Caller,
-        language: Language,
-        zone: &HouseZone,
-        webhook: &SubscriptionView,
-    ) -> Self {
+    pub async fn read(caller: &Caller, language: Language, zone: &HouseZone, webhook: &SubscriptionView) -> Self {
         let w = WebhookTexts::of(language);
         let since = zone.format(webhook.failing_since.as_deref().unwrap_or_default());
         let (status, has_problem) = match webhook.status {
@@ -71,9 +66,7 @@ impl Summary {
             SubscriptionStatus::Active => (w.active.to_owned(), false),
             SubscriptionStatus::Failing => (fill(w.failing, &[&since]), true),
             SubscriptionStatus::Disabled => (w.disabled.to_owned(), false),
-            SubscriptionStatus::DisabledAfterFailures => {
-                (w.disabled_after_failures.to_owned(), true)
-            }
+            SubscriptionStatus::DisabledAfterFailures => (w.disabled_after_failures.to_owned(), true),
             SubscriptionStatus::DisabledByReceiver => (w.disabled_by_receiver.to_owned(), true),
         };
         let mut notes = Vec::new();
@@ -109,17 +102,10 @@ async fn backlog(caller: &Caller, language: Language, webhook: &SubscriptionView
         wait: None,
     };
     let call = calls::feed_read().query(&query);
-    match caller
-        .send(call.header(HOUSE_HEADER, &webhook.house_id))
-        .await
-    {
+    match caller.send(call.header(HOUSE_HEADER, &webhook.house_id)).await {
         Ok(page) if page.has_more && page.facts.is_empty() => w.waiting_unknown.to_owned(),
         Ok(page) => {
-            let words = if page.has_more {
-                w.waiting_at_least
-            } else {
-                w.waiting
-            };
+            let words = if page.has_more { w.waiting_at_least } else { w.waiting };
             fill(words, &[&number(language, page.facts.len() as u64)])
         }
         Err(refusal) if refusal.is(Code::FEED_GONE) => w.waiting_gone.to_owned(),

@@ -95,9 +95,8 @@ impl Products {
     pub(super) fn new(products: impl IntoIterator<Item = Product>) -> Self {
         let mut cards: Vec<Card> = Vec::new();
         for product in products {
-            let is_shared = |card: &&mut Card| {
-                !product.is_detailed() && !card.products.iter().any(Product::is_detailed)
-            };
+            let is_shared =
+                |card: &&mut Card| !product.is_detailed() && !card.products.iter().any(Product::is_detailed);
             match cards.last_mut().filter(is_shared) {
                 Some(card) => card.products.push(product),
                 None => cards.push(Card {

@@ -126,8 +126,7 @@ impl Choice {
             ..Self::default()
         };
         for (name, value) in &form.0 {
-            if let (Some((place, ticket_type)), Ok(count)) = (parse_field_name(name), value.parse())
-            {
+            if let (Some((place, ticket_type)), Ok(count)) = (parse_field_name(name), value.parse()) {
                 choice.add(place, ticket_type, count);
             }
         }
@@ -165,10 +164,7 @@ impl Choice {
             add(self.standing.entry(place.to_owned()).or_default());
         }
         if count > 0 && ticket_type > 0 {
-            add(self
-                .types
-                .entry((place.to_owned(), ticket_type))
-                .or_default());
+            add(self.types.entry((place.to_owned(), ticket_type)).or_default());
         }
     }
 
@@ -182,19 +178,14 @@ impl Choice {
     pub fn count_of(&self, section: &str, ticket_type: usize) -> u8 {
         let (all, mut types) = (self.standing.get(section), self.types_of(section));
         match ticket_type {
-            0 => types.fold(all.copied().unwrap_or(0), |left, it| {
-                left.saturating_sub(it.1)
-            }),
+            0 => types.fold(all.copied().unwrap_or(0), |left, it| left.saturating_sub(it.1)),
             number => types.find(|it| it.0 == number).map_or(0, |it| it.1),
         }
     }
 
     /// Section or seat, ticket type and quantity, as [`Self::add`] takes them.
     fn quantities(&self) -> impl Iterator<Item = (&str, usize, u8)> {
-        let ordinary = self
-            .standing
-            .keys()
-            .map(|it| (&**it, 0, self.count_of(it, 0)));
+        let ordinary = self.standing.keys().map(|it| (&**it, 0, self.count_of(it, 0)));
         let further = self
             .types
             .iter()
@@ -231,12 +222,10 @@ impl Choice {
 
     /// The address at which `page` shows the choice again.
     pub fn path(&self, page: &str) -> String {
-        let standing = self
-            .quantities()
-            .map(|(place, number, count)| match number {
-                0 => format!("{count} {place}"),
-                number => format!("{count}:{number} {place}"),
-            });
+        let standing = self.quantities().map(|(place, number, count)| match number {
+            0 => format!("{count} {place}"),
+            number => format!("{count}:{number} {place}"),
+        });
         let standing: Vec<String> = standing.collect();
         let Wish {
             count,
@@ -269,13 +258,10 @@ impl Choice {
     /// The choice in a sentence: `Stalls F 12 and F 13`, or `2 tickets`.
     pub fn description(&self, shop: &Shop, event: &EventView, t: &PageTexts) -> String {
         let seats = self.seats.iter();
-        let seats: Vec<PlaceView> = seats
-            .filter_map(|id| places::of_seat(shop, event, id))
-            .collect();
+        let seats: Vec<PlaceView> = seats.filter_map(|id| places::of_seat(shop, event, id)).collect();
         let known = |section: &String| event.sections.iter().any(|known| known.name == *section);
         let standing = self.standing.iter().filter(|(section, _)| known(section));
-        let standing =
-            standing.map(|(section, count)| counted_name(event, section, (*count).into()));
+        let standing = standing.map(|(section, count)| counted_name(event, section, (*count).into()));
         let seats = Some(names(t, &seats)).filter(|names| !names.is_empty());
         let all: Vec<String> = seats.into_iter().chain(standing).collect();
         match (all.is_empty(), self.wish.count) {
@@ -302,12 +288,7 @@ impl ChosenBefore {
         }
         let address: Uri = return_to.parse().ok()?;
         let address = match address.path() {
-            "/resume" => Query::<Resume>::try_from_uri(&address)
-                .ok()?
-                .0
-                .to
-                .parse()
-                .ok()?,
+            "/resume" => Query::<Resume>::try_from_uri(&address).ok()?.0.to.parse().ok()?,
             _ => address,
         };
         let (id, "seats" | "extras") = address.path().strip_prefix("/e/")?.split_once('/')? else {
@@ -322,11 +303,9 @@ impl ChosenBefore {
         let event = visitor.caller().send(calls::event_show(&id)).await.ok()?;
         Some(Self {
             when: dates(visitor.language, &event),
-            seats: query.choice(None).description(
-                &visitor.shop,
-                &event,
-                PageTexts::of(visitor.language),
-            ),
+            seats: query
+                .choice(None)
+                .description(&visitor.shop, &event, PageTexts::of(visitor.language)),
             event: event.name,
         })
     }

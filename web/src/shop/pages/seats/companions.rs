@@ -13,9 +13,7 @@ fn has(seat: &SeatView, feature: Feature) -> bool {
 /// no such type, or if there is no companion.
 pub fn types<'a>(known: &'a [TicketTypeView], seats: &[SeatView]) -> Option<Vec<&'a str>> {
     let ordinary = known.first()?;
-    let companion = known
-        .iter()
-        .find(|known| known.companion && !known.retired)?;
+    let companion = known.iter().find(|known| known.companion && !known.retired)?;
     let tickets = seats
         .iter()
         .flat_map(|seat| std::iter::repeat_n(seat, usize::from(seat.ticket_count())));

@@ -26,12 +26,7 @@ use crate::shop::texts::ProblemText;
 use crate::shop::{Failure, Form, Id, PageResult, Params, Refusal, Visitor, redirect, with_status};
 use crate::texts::{PageTexts, ProductTexts};
 
-pub async fn show(
-    visitor: &Visitor,
-    Id(id): Id,
-    Params(query): Params<SeatsQuery>,
-    headers: HeaderMap,
-) -> PageResult {
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<SeatsQuery>, headers: HeaderMap) -> PageResult {
     let request = SeatsRequest::new(visitor, &id, &headers);
     let event = request.event().await?;
     let order = match request.named_order(&query.order).await? {
@@ -45,9 +40,7 @@ pub async fn show(
     if let Some(order) = order.as_ref().filter(|_| choice.standing.is_empty()) {
         choice = Choice::of_order(&event, order);
         // The extras of the earlier attempt are offered here at their present prices.
-        let entries = request
-            .entries_of(&order.order_id)
-            .filter(|it| !it.is_shown);
+        let entries = request.entries_of(&order.order_id).filter(|it| !it.is_shown);
         for difference in entries.into_iter().flat_map(|it| it.differences) {
             if let Difference::Extra(section, count) = difference {
                 choice.add(&section, 0, count);
@@ -98,10 +91,7 @@ impl SeatsRequest<'_> {
         let is_over = matches!(event.sale(), SaleState::Closed | SaleState::Cancelled);
         if is_over || !event.areas.iter().any(Area::is_extra) {
             let id = order.map(|it| it.order_id);
-            return Ok(id.map_or_else(
-                || redirect(&format!("/e/{}", self.event)),
-                |id| to_order(&id),
-            ));
+            return Ok(id.map_or_else(|| redirect(&format!("/e/{}", self.event)), |id| to_order(&id)));
         }
         let offer = self.offer_for(order.as_ref()).await?;
         if let Some(offer) = &offer {
@@ -138,11 +128,7 @@ impl SeatsRequest<'_> {
     }
 
     /// The browser's promo code, if it names a chosen extra. A code that the buyer has removed from the tickets comes back only then.
-    pub(super) async fn code_for_extras(
-        &self,
-        event: &EventView,
-        choice: &Choice,
-    ) -> Result<Option<String>, Refusal> {
+    pub(super) async fn code_for_extras(&self, event: &EventView, choice: &Choice) -> Result<Option<String>, Refusal> {
         let offer = Offer::known(self.visitor, self.headers, self.event).await?;
         let is_chosen = |area: &Area| {
             let mut sections = choice.standing.keys();
@@ -157,16 +143,11 @@ impl SeatsRequest<'_> {
 
     /// Reserves the extras of a form, together with the tickets of the order that it names.
     pub(super) async fn reserve_extras(&self, form: &Form, choice: Choice) -> PageResult {
-        let page = path(
-            self.event,
-            Some(form.get("order")).filter(|id| !id.is_empty()),
-        );
+        let page = path(self.event, Some(form.get("order")).filter(|id| !id.is_empty()));
         let caller = self.visitor.person_or_back_to(&choice.path(&page))?;
         let event = self.event().await?;
         let earlier = match self.named_order(form.get("order")).await? {
-            Some(order) if order.state() == OrderState::Cancelled => {
-                self.held_order().await?.or(Some(order))
-            }
+            Some(order) if order.state() == OrderState::Cancelled => self.held_order().await?.or(Some(order)),
             named => named,
         };
         let wanted = (!choice.is_empty()).then(|| choice.reservation(&event));
@@ -179,9 +160,7 @@ impl SeatsRequest<'_> {
                 _ => return Ok(to_order(&order.order_id)),
             }
         }
-        let held = earlier
-            .clone()
-            .filter(|it| it.state() == OrderState::Pending);
+        let held = earlier.clone().filter(|it| it.state() == OrderState::Pending);
         let Some(mut wanted) = wanted else {
             if let Some(order) = &held {
                 caller.send(calls::order_cancel(&order.order_id)).await?;
@@ -195,18 +174,13 @@ impl SeatsRequest<'_> {
         if held.as_ref().is_none_or(|it| it.voucher.is_none()) {
             wanted.voucher = self.code_for_extras(&event, &choice).await?;
         }
-        match self
-            .send(caller, form, &event, &wanted, earlier.as_ref())
-            .await
-        {
+        match self.send(caller, form, &event, &wanted, earlier.as_ref()).await {
             Ok(order) => {
                 let mut response = to_order(&order.id);
                 order.write(&self.visitor.shop, self.event, &mut response);
                 Ok(response)
             }
-            Err(refusal) if !refusal.is_final() || refusal.is(Code::UNAUTHENTICATED) => {
-                Err(refusal.into())
-            }
+            Err(refusal) if !refusal.is_final() || refusal.is(Code::UNAUTHENTICATED) => Err(refusal.into()),
             Err(refusal) => {
                 // If the earlier order had to end first, its tickets are held again in another one.
                 let again = self.named_order(refusal.text("order_id").unwrap_or_default());

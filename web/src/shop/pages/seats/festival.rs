@@ -93,8 +93,7 @@ impl Festival {
         details.extend(facts(language, event, &shown));
         let is_over = matches!(event.sale(), SaleState::Closed | SaleState::Cancelled);
         let rules = event.about.after_sale.as_ref();
-        let asks_seller =
-            event.about.refund_rules.is_some() && rules.is_none_or(|rules| rules.returns.is_none());
+        let asks_seller = event.about.refund_rules.is_some() && rules.is_none_or(|rules| rules.returns.is_none());
         let seller = event.seller().unwrap_or(&event.venue);
         let notes = [
             (!is_over && !event.is_free()).then(|| t.fees_included.to_owned()),
@@ -139,9 +138,7 @@ impl Festival {
 
 /// `Daily 12:00 to 02:00.`; `None` unless there are several days with the same hours.
 fn daily_hours(listing: Listing<'_>) -> Option<String> {
-    let hours = |day: &Day| {
-        [&day.starts_at, &day.ends_at].map(|at| listing.local(at).clock(listing.language))
-    };
+    let hours = |day: &Day| [&day.starts_at, &day.ends_at].map(|at| listing.local(at).clock(listing.language));
     let (first, others) = listing.event.days.split_first()?;
     let own = hours(first);
     let is_daily = !others.is_empty() && others.iter().all(|it| hours(it) == own);
@@ -153,10 +150,7 @@ fn daily_hours(listing: Listing<'_>) -> Option<String> {
 fn groups(listing: Listing<'_>, tickets: Vec<Product>) -> Vec<Group> {
     if tickets.len() <= UNGROUPED_MAX || tickets.iter().all(|it| it.day == tickets[0].day) {
         let products = Products::new(tickets);
-        return vec![Group {
-            labels: None,
-            products,
-        }];
+        return vec![Group { labels: None, products }];
     }
     let passes = ProductTexts::of(listing.language).passes;
     let (mut groups, mut left) = (Vec::new(), tickets.into_iter().peekable());
@@ -177,18 +171,11 @@ fn groups(listing: Listing<'_>, tickets: Vec<Product>) -> Vec<Group> {
 }
 
 /// The page with steppers; `None` if the visitor cannot reserve tickets now.
-pub async fn on_sale(
-    visitor: &Visitor,
-    event: &EventView,
-    headers: &HeaderMap,
-) -> Result<Option<Response>, Failure> {
+pub async fn on_sale(visitor: &Visitor, event: &EventView, headers: &HeaderMap) -> Result<Option<Response>, Failure> {
     let request = SeatsRequest::new(visitor, &event.event_id, headers);
     let offer = Offer::known(visitor, headers, &event.event_id).await?;
     let is_unlocked = |it: &Offer| !it.is_used_up(None) && it.unlocks_tickets(event);
-    let can_reserve = if offer
-        .as_ref()
-        .is_some_and(|it| it.opens_early(&visitor.shop, event))
-    {
+    let can_reserve = if offer.as_ref().is_some_and(|it| it.opens_early(&visitor.shop, event)) {
         true
     } else if event.needs_admission() {
         event.sale() == SaleState::Open
@@ -197,13 +184,10 @@ pub async fn on_sale(
             && matches!(request.admission(event).await?, Admission::Granted(_))
     } else {
         offer.as_ref().is_some_and(is_unlocked)
-            || event.sale() == SaleState::Open
-                && (event.has_free_seats() || request.held_order().await?.is_some())
+            || event.sale() == SaleState::Open && (event.has_free_seats() || request.held_order().await?.is_some())
     };
     if can_reserve {
-        Ok(Some(
-            request.page(Choice::default(), About::default()).await?,
-        ))
+        Ok(Some(request.page(Choice::default(), About::default()).await?))
     } else {
         Ok(None)
     }

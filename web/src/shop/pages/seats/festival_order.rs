@@ -46,8 +46,7 @@ impl SeatsRequest<'_> {
         let reserved = loop {
             let last = latest.as_ref().unwrap_or(&refusal);
             // With `order_id`, the earlier order has ended, and its places are held in another one.
-            let can_retry =
-                !tickets.is_empty() && last.is_final() && last.text("order_id").is_none();
+            let can_retry = !tickets.is_empty() && last.is_final() && last.text("order_id").is_none();
             let next = without_refused(&rest, &held_choice, &event, last).filter(|_| can_retry);
             let Some(next) = next else {
                 return self.explain(form, latest.unwrap_or(refusal), earlier).await;
@@ -62,8 +61,7 @@ impl SeatsRequest<'_> {
         let order = load(&self.visitor.shop, caller, &reserved.id).await?;
         let missing = choice.standing.iter();
         let missing = missing.filter(|(section, count)| rest.standing.get(*section) != Some(count));
-        let missing =
-            missing.map(|(section, count)| counted_name(&event, section, (*count).into()));
+        let missing = missing.map(|(section, count)| counted_name(&event, section, (*count).into()));
         let missing = Vec::from_iter(missing).join(", ");
         // The page shows what is reserved. Only an extra that has a new price stays chosen, so that the page can offer it.
         if let Some(section) = refusal.text("section")
@@ -74,10 +72,7 @@ impl SeatsRequest<'_> {
         }
         let (status, mut about) = self.about_refusal(form, refusal);
         if let Some(message) = about.message.as_mut().filter(|_| !missing.is_empty()) {
-            let missing = fill(
-                ProductTexts::of(self.visitor.language).not_reserved,
-                &[&missing],
-            );
+            let missing = fill(ProductTexts::of(self.visitor.language).not_reserved, &[&missing]);
             message.explanation = format!("{missing} {}", message.explanation).into();
         }
         let page = self.extras_page(self.event().await?, Some(order), &rest, about);
@@ -90,12 +85,7 @@ impl SeatsRequest<'_> {
     }
 
     /// The page after a refused reservation.
-    pub(super) async fn explain(
-        &self,
-        form: &Form,
-        refusal: Refusal,
-        earlier: Option<OrderView>,
-    ) -> PageResult {
+    pub(super) async fn explain(&self, form: &Form, refusal: Refusal, earlier: Option<OrderView>) -> PageResult {
         match self.still_held(form, &refusal, earlier) {
             Some(page) => Ok(page),
             None => self.refused(form, refusal).await,
@@ -113,12 +103,7 @@ fn without_extras(choice: &Choice, event: &EventView) -> Choice {
 
 /// The next choice to try: the refused extra has its `held` quantity again, or all extras do if the refusal names none. `None` if that
 /// changes nothing.
-fn without_refused(
-    choice: &Choice,
-    held: &Choice,
-    event: &EventView,
-    refusal: &Refusal,
-) -> Option<Choice> {
+fn without_refused(choice: &Choice, held: &Choice, event: &EventView, refusal: &Refusal) -> Option<Choice> {
     let named = refusal.text("area").or_else(|| refusal.text("section"));
     let named = named.map(|it| product_name(event, it));
     [named, None].into_iter().find_map(|product| {
@@ -128,10 +113,7 @@ fn without_refused(
         };
         let mut next = choice.clone();
         next.standing.retain(|section, _| !is_meant(section));
-        let kept = held
-            .standing
-            .iter()
-            .filter(|(section, _)| is_meant(section));
+        let kept = held.standing.iter().filter(|(section, _)| is_meant(section));
         next.standing
             .extend(kept.map(|(section, count)| (section.clone(), *count)));
         (next.standing != choice.standing).then_some(next)

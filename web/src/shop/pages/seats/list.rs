@@ -82,11 +82,7 @@ fn lists_everything(event: &EventView) -> bool {
 }
 
 /// The seat map of the sections whose seats the page lists; empty if it lists none.
-pub async fn seat_map(
-    caller: &Caller,
-    event: &EventView,
-    opened: Option<&str>,
-) -> Result<SeatMap, Refusal> {
+pub async fn seat_map(caller: &Caller, event: &EventView, opened: Option<&str>) -> Result<SeatMap, Refusal> {
     let mut query = SeatQuery::default();
     if !lists_everything(event) {
         let mut sections = event.sections.iter();
@@ -123,16 +119,13 @@ impl SeatList<'_> {
         let Self { event, opened, .. } = self;
         let t = PageTexts::of(self.language);
         let seats = self.map.sections.iter();
-        let seats: BTreeMap<&str, &SectionSeats> = seats
-            .map(|section| (section.name.as_str(), section))
-            .collect();
+        let seats: BTreeMap<&str, &SectionSeats> = seats.map(|section| (section.name.as_str(), section)).collect();
         let has_free = |name: &str| {
             let seats = seats.get(name);
             seats.is_some_and(|section| section.states.contains('A'))
         };
         let sections = event.admissions();
-        let free =
-            sections.filter(|section| section.counts.available > 0 || has_free(&section.name));
+        let free = sections.filter(|section| section.counts.available > 0 || has_free(&section.name));
         let mut lines: Vec<_> = free
             .map(|section| {
                 let is_open = opened == Some(section.name.as_str());
@@ -152,11 +145,7 @@ impl SeatList<'_> {
                             None => self.rows(t, &section.accessible_seats, seats),
                         })
                     }
-                    _ => Content::Closed(format!(
-                        "{}section={}#list",
-                        self.page,
-                        encode(&section.name)
-                    )),
+                    _ => Content::Closed(format!("{}section={}#list", self.page, encode(&section.name))),
                 };
                 let rows = match &content {
                     Content::Rows(rows) => &rows[..],
@@ -186,12 +175,10 @@ impl SeatList<'_> {
             return Vec::new();
         }
         let t = PageTexts::of(self.language);
-        let rows = sections
-            .iter()
-            .filter_map(|section| match &section.content {
-                Content::Rows(rows) => Some(rows),
-                _ => None,
-            });
+        let rows = sections.iter().filter_map(|section| match &section.content {
+            Content::Rows(rows) => Some(rows),
+            _ => None,
+        });
         let listed: BTreeSet<&str> = rows
             .flatten()
             .flat_map(|row| &row.seats)
@@ -232,10 +219,7 @@ impl SeatList<'_> {
     /// The rows of a rectangular section, with numbers from 1.
     fn rows(self, t: &PageTexts, accessible: &[String], section: &SectionSeats) -> Vec<Row> {
         let name = &section.name;
-        let rows = section
-            .states
-            .as_bytes()
-            .chunks(section.seats_per_row.max(1));
+        let rows = section.states.as_bytes().chunks(section.seats_per_row.max(1));
         let rows = (1usize..).zip(rows).map(|(row, states)| {
             let seats = (1usize..).zip(states).map(|(number, state)| {
                 let id = format!("{name}-{row}-{number}");
@@ -243,10 +227,7 @@ impl SeatList<'_> {
                 Chair {
                     id,
                     label: number.to_string(),
-                    features: is_accessible
-                        .then_some(Feature::Wheelchair)
-                        .into_iter()
-                        .collect(),
+                    features: is_accessible.then_some(Feature::Wheelchair).into_iter().collect(),
                     is_free: *state == b'A',
                     is_resold: section
                         .resold
@@ -265,41 +246,27 @@ impl SeatList<'_> {
             return Vec::new();
         };
         let block = self.hall.map_or("", |hall| &hall.block_of(painted).name);
-        let states = section
-            .states
-            .as_bytes()
-            .chunks(section.seats_per_row.max(1));
-        let rows = (1usize..)
-            .zip(rows)
-            .zip(states)
-            .map(|((row, grid), states)| {
-                let mut next = None;
-                let seats = grid.chairs.iter().map(|chair| {
-                    let column = usize::from(chair.column);
-                    let is_next = next.replace(column + 1) == Some(column);
-                    Chair {
-                        id: format!("{}-{row}-{}", section.name, column + 1),
-                        label: chair.number.to_string(),
-                        features: chair.features().to_vec(),
-                        is_free: states.get(column) == Some(&b'A'),
-                        is_resold: section
-                            .resold
-                            .contains(&((row - 1) * section.seats_per_row + column)),
-                        is_next,
-                    }
-                });
-                self.row(t, block, grid.label.clone(), seats)
+        let states = section.states.as_bytes().chunks(section.seats_per_row.max(1));
+        let rows = (1usize..).zip(rows).zip(states).map(|((row, grid), states)| {
+            let mut next = None;
+            let seats = grid.chairs.iter().map(|chair| {
+                let column = usize::from(chair.column);
+                let is_next = next.replace(column + 1) == Some(column);
+                Chair {
+                    id: format!("{}-{row}-{}", section.name, column + 1),
+                    label: chair.number.to_string(),
+                    features: chair.features().to_vec(),
+                    is_free: states.get(column) == Some(&b'A'),
+                    is_resold: section.resold.contains(&((row - 1) * section.seats_per_row + column)),
+                    is_next,
+                }
             });
+            self.row(t, block, grid.label.clone(), seats)
+        });
         rows.filter(|row| !row.seats.is_empty()).collect()
     }
 
-    fn row(
-        self,
-        t: &PageTexts,
-        block: &str,
-        label: String,
-        chairs: impl Iterator<Item = Chair>,
-    ) -> Row {
+    fn row(self, t: &PageTexts, block: &str, label: String, chairs: impl Iterator<Item = Chair>) -> Row {
         let (mut seats, mut gone, mut has_gap) = (Vec::new(), 0, false);
         // Numbers of the seats by what is special about them.
         let mut special: Vec<(&str, Vec<String>)> = Vec::new();

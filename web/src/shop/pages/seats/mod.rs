@@ -48,17 +48,10 @@ use crate::shop::areas::{admission_count, sells_extras};
 use crate::shop::format::{Show, Time, event_time};
 use crate::shop::own_path::encode;
 use crate::shop::texts::{ProblemText, fill};
-use crate::shop::{
-    Caller, Failure, Form, Id, PageResult, Params, Refusal, Visitor, redirect, with_status,
-};
+use crate::shop::{Caller, Failure, Form, Id, PageResult, Params, Refusal, Visitor, redirect, with_status};
 use crate::texts::PageTexts;
 
-pub async fn show(
-    visitor: &Visitor,
-    Id(id): Id,
-    Params(query): Params<SeatsQuery>,
-    headers: HeaderMap,
-) -> PageResult {
+pub async fn show(visitor: &Visitor, Id(id): Id, Params(query): Params<SeatsQuery>, headers: HeaderMap) -> PageResult {
     let request = SeatsRequest::new(visitor, &id, &headers);
     let about = About {
         section: query.section.clone(),
@@ -110,10 +103,7 @@ pub async fn reserve(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderM
             };
             (Some(found), choice.wish.reservation(&[]))
         }
-        _ => (
-            None,
-            with_extras(choice.reservation(&event), &event, earlier.as_ref()),
-        ),
+        _ => (None, with_extras(choice.reservation(&event), &event, earlier.as_ref())),
     };
     let reserved = request.reserve(caller, &form, &event, wanted, earlier.as_ref());
     let mut current = match reserved.await {
@@ -122,9 +112,7 @@ pub async fn reserve(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderM
     };
     let mut response = match found {
         Some(_) => redirect(&format!("/o/{}/found", current.id)),
-        None if request.sells_extras(&event).await? => {
-            redirect(&super::extras_links::path(&id, Some(&current.id)))
-        }
+        None if request.sells_extras(&event).await? => redirect(&super::extras_links::path(&id, Some(&current.id))),
         None => redirect(&format!("/o/{}", current.id)),
     };
     if let Some(SeatSearch { wish, seen }) = found {
@@ -135,21 +123,12 @@ pub async fn reserve(visitor: &Visitor, form: Form, Id(id): Id, headers: HeaderM
 }
 
 /// Adds the extras of the order that a reservation replaces: the buyer changes only the tickets.
-fn with_extras(
-    mut wanted: ReserveRequest,
-    event: &EventView,
-    earlier: Option<&OrderView>,
-) -> ReserveRequest {
+fn with_extras(mut wanted: ReserveRequest, event: &EventView, earlier: Option<&OrderView>) -> ReserveRequest {
     let held = earlier.map(|order| Choice::of_order(event, order).standing);
     for (section, count) in held.unwrap_or_default() {
-        let is_named = wanted
-            .general_admission
-            .iter()
-            .any(|it| it.section == section);
+        let is_named = wanted.general_admission.iter().any(|it| it.section == section);
         if !is_named && !event.admissions().any(|it| it.name == section) {
-            wanted
-                .general_admission
-                .push(StandingWant { section, count });
+            wanted.general_admission.push(StandingWant { section, count });
         }
     }
     wanted
@@ -248,10 +227,7 @@ impl<'a> SeatsRequest<'a> {
         let known = CurrentOrder::read(&self.visitor.shop, self.headers, self.event);
         let known = known.filter(|known| known.id == order.order_id);
         let (wish, mut seen) = known.map_or((None, Vec::new()), |known| (known.wish, known.seen));
-        let seats = order
-            .seats
-            .iter()
-            .filter_map(|seat| seat.seat_id().map(str::to_owned));
+        let seats = order.seats.iter().filter_map(|seat| seat.seat_id().map(str::to_owned));
         seen.extend(seats);
         SeatSearch {
             wish: wish.unwrap_or(Wish {
@@ -343,12 +319,7 @@ impl<'a> SeatsRequest<'a> {
     }
 
     /// The page of the seats that the visitor still has, if the shop was to find others, or has reserved them once more.
-    fn still_held(
-        &self,
-        form: &Form,
-        refusal: &Refusal,
-        earlier: Option<OrderView>,
-    ) -> Option<Response> {
+    fn still_held(&self, form: &Form, refusal: &Refusal, earlier: Option<OrderView>) -> Option<Response> {
         let earlier = earlier.filter(|_| !refusal.is_temporary())?;
         let again = refusal.text("order_id");
         if again.is_none() && form.get("action") != "others" {
@@ -386,11 +357,7 @@ impl<'a> SeatsRequest<'a> {
         }
         let t = PageTexts::of(self.visitor.language);
         let zone = event.about.time_zone.as_deref();
-        let when = event_time(
-            self.visitor.language,
-            event.about.starts_at.as_deref(),
-            zone,
-        );
+        let when = event_time(self.visitor.language, event.about.starts_at.as_deref(), zone);
         let now = format!("{}, {}, {when}", event.name, event.venue);
         let message = ProblemText::new(t.event_changed, fill(t.event_changed_more, &[&now]));
         let page = self.page(Choice::of(form), About::with(message)).await?;
@@ -398,10 +365,7 @@ impl<'a> SeatsRequest<'a> {
     }
 
     async fn event(&self) -> Result<EventView, Refusal> {
-        self.visitor
-            .caller()
-            .send(calls::event_show(self.event))
-            .await
+        self.visitor.caller().send(calls::event_show(self.event)).await
     }
 
     async fn admission(&self, event: &EventView) -> Result<Admission, Failure> {

@@ -144,17 +144,8 @@ impl About {
 }
 
 impl Heading {
-    pub(super) fn new(
-        request: &SeatsRequest,
-        event: &EventView,
-        order: Option<&OrderView>,
-        about: About,
-    ) -> Self {
-        let of_tiers = [
-            Code::NOT_ENOUGH_SEATS,
-            Code::AREA_NOT_ON_SALE,
-            Code::PHASE_SHARE_SOLD,
-        ];
+    pub(super) fn new(request: &SeatsRequest, event: &EventView, order: Option<&OrderView>, about: About) -> Self {
+        let of_tiers = [Code::NOT_ENOUGH_SEATS, Code::AREA_NOT_ON_SALE, Code::PHASE_SHARE_SOLD];
         Self {
             when: EventFacts::of(request.visitor.language, event).when,
             until: None,
@@ -163,19 +154,14 @@ impl Heading {
             unavailable: None,
             promo: None,
             held: order.map(|order| request.held(event, order)),
-            is_about_tier: about.message.is_none()
-                || about.refusal.is_some_and(|it| it.is_any(&of_tiers)),
+            is_about_tier: about.message.is_none() || about.refusal.is_some_and(|it| it.is_any(&of_tiers)),
             message: about.message,
             instead: about.instead,
         }
     }
 
     /// States the new prices of chosen products whose tier has changed.
-    pub fn with_prices_of<'a>(
-        mut self,
-        language: Language,
-        lists: impl IntoIterator<Item = &'a Products>,
-    ) -> Self {
+    pub fn with_prices_of<'a>(mut self, language: Language, lists: impl IntoIterator<Item = &'a Products>) -> Self {
         let new_prices = Vec::from_iter(lists.into_iter().flat_map(Products::new_prices));
         let (p, new_prices) = (ProductTexts::of(language), new_prices.join(" "));
         if self.is_about_tier && !new_prices.is_empty() {
@@ -192,8 +178,7 @@ impl SeatsRequest<'_> {
         let (shop, language) = (&self.visitor.shop, self.visitor.language);
         let mut event = self.event().await?;
         let order = self.held_order().await?;
-        let mut offer =
-            Offer::for_reservation(self.visitor, self.headers, self.event, order.as_ref()).await?;
+        let mut offer = Offer::for_reservation(self.visitor, self.headers, self.event, order.as_ref()).await?;
         let is_early = |offer: &Offer| offer.opens_early(shop, &event);
         let (turn, room) = if event.needs_admission() && !offer.as_ref().is_some_and(is_early) {
             match self.admission(&event).await? {
@@ -215,8 +200,7 @@ impl SeatsRequest<'_> {
         if about.message.is_none() {
             if order.is_none()
                 && choice.is_empty()
-                && let Some((_, entries)) =
-                    current_order::ended(self.visitor, self.headers, self.event).await?
+                && let Some((_, entries)) = current_order::ended(self.visitor, self.headers, self.event).await?
             {
                 choice.add_entries(&event, &entries);
             }
@@ -225,12 +209,8 @@ impl SeatsRequest<'_> {
         let section = about.section.take();
         let mut heading = Heading {
             until: turn.until,
-            other_night: turn
-                .nights_path
-                .map(|path| (path, TourTexts::of(language).other_night)),
-            promo: offer
-                .as_ref()
-                .map(|it| Promo::of(language, it, &event, order.as_ref())),
+            other_night: turn.nights_path.map(|path| (path, TourTexts::of(language).other_night)),
+            promo: offer.as_ref().map(|it| Promo::of(language, it, &event, order.as_ref())),
             used_up: used_up
                 .as_ref()
                 .map(|it| format!("{}: {}", it.code, CodeTexts::of(language).used_up)),
@@ -245,8 +225,7 @@ impl SeatsRequest<'_> {
         };
         heading.unavailable = selection.listing(language, "").unavailable();
         let mut response = if selection.event.has_seats() && room.is_none() {
-            self.seats_page(selection, heading, section.as_deref())
-                .await?
+            self.seats_page(selection, heading, section.as_deref()).await?
         } else if is_festival(&selection.event) {
             Box::pin(self.festival_page(selection, heading, room)).await?
         } else {
@@ -283,12 +262,7 @@ impl SeatsRequest<'_> {
     }
 
     /// `section` is listed with its seats.
-    async fn seats_page(
-        &self,
-        selection: Selection,
-        mut heading: Heading,
-        section: Option<&str>,
-    ) -> PageResult {
+    async fn seats_page(&self, selection: Selection, mut heading: Heading, section: Option<&str>) -> PageResult {
         let (shop, language) = (&self.visitor.shop, self.visitor.language);
         let t = PageTexts::of(language);
         let Selection {
@@ -299,20 +273,14 @@ impl SeatsRequest<'_> {
             ceiling_percent,
         } = selection;
         let mut own = self.exchangeable(&event, order.as_ref());
-        own.extend(
-            offer
-                .iter()
-                .flat_map(|offer| offer.terms.seats.iter().cloned()),
-        );
+        own.extend(offer.iter().flat_map(|offer| offer.terms.seats.iter().cloned()));
         let mut map = list::seat_map(self.visitor.caller(), &event, section).await?;
         map.set_free(&own);
         if let Some(percent) = ceiling_percent.filter(|_| own.is_empty()) {
             limit_to_share(&mut event, &mut map, percent, order.as_ref());
         }
         // The limits filter by ordinary prices, whose order only a discount on all categories preserves.
-        let general = offer
-            .as_ref()
-            .filter(|offer| offer.terms.categories.is_empty());
+        let general = offer.as_ref().filter(|offer| offer.terms.categories.is_empty());
         let limit = |amount: &u64| PriceLimit {
             amount: *amount,
             text: ticket_price(
@@ -399,9 +367,7 @@ impl SeatsRequest<'_> {
     fn exchangeable(&self, event: &EventView, order: Option<&OrderView>) -> Vec<String> {
         let order = order.filter(|_| !event.needs_admission());
         let seats = order.into_iter().flat_map(|order| &order.seats);
-        seats
-            .filter_map(|seat| seat.seat_id().map(str::to_owned))
-            .collect()
+        seats.filter_map(|seat| seat.seat_id().map(str::to_owned)).collect()
     }
 
     /// Leads back to the page that the visitor comes from: that of found seats, or the payment.
@@ -409,8 +375,7 @@ impl SeatsRequest<'_> {
         let t = PageTexts::of(self.visitor.language);
         let until = order.held_until.as_deref().and_then(text::parse_time);
         let known = CurrentOrder::read(&self.visitor.shop, self.headers, self.event);
-        let was_found =
-            known.is_some_and(|known| known.id == order.order_id && known.wish.is_some());
+        let was_found = known.is_some_and(|known| known.id == order.order_id && known.wish.is_some());
         let path = format!("/o/{}", order.order_id);
         let (path, next) = match order.price.amount {
             _ if was_found => (path + "/found", t.back_to_found),
@@ -422,31 +387,20 @@ impl SeatsRequest<'_> {
             seats: names_of_order(t, event, order),
             hint: "",
             next,
-            until: Time::new(
-                self.visitor.language,
-                until.unwrap_or_default(),
-                Show::Clock,
-            ),
+            until: Time::new(self.visitor.language, until.unwrap_or_default(), Show::Clock),
         }
     }
 }
 
 /// Leaves only what a phase with this ceiling can sell. The visitor can replace the seats of their `order` within their sections.
-pub(super) fn limit_to_share(
-    event: &mut EventView,
-    map: &mut SeatMap,
-    percent: u8,
-    order: Option<&OrderView>,
-) {
+pub(super) fn limit_to_share(event: &mut EventView, map: &mut SeatMap, percent: u8, order: Option<&OrderView>) {
     // The share of an area applies to its days, which the refusal explains.
     for section in event.sections.iter_mut().filter(|it| it.area.is_none()) {
         let own = order.into_iter().flat_map(|it| &it.seats);
-        let own = own
-            .filter(|it| it.section() == section.name)
-            .map(|it| match it {
-                SeatView::Numbered(_) => 1,
-                SeatView::Standing(places) => u64::from(places.count),
-            });
+        let own = own.filter(|it| it.section() == section.name).map(|it| match it {
+            SeatView::Numbered(_) => 1,
+            SeatView::Standing(places) => u64::from(places.count),
+        });
         let left = available_below(&section.counts, percent).max(own.sum());
         section.counts.available = section.counts.available.min(left);
         if left == 0 {
@@ -457,11 +411,7 @@ pub(super) fn limit_to_share(
 
 /// How many seats can be found at once: they are all in one section. `own` seats are free for the visitor alone.
 fn counts_max(event: &EventView, own: usize) -> u16 {
-    let free = event
-        .sections
-        .iter()
-        .map(|section| section.counts.available)
-        .max();
+    let free = event.sections.iter().map(|section| section.counts.available).max();
     let free = free.unwrap_or(0).saturating_add(own as u64);
     let free = u16::try_from(free).unwrap_or(u16::MAX);
     tickets_max(event).min(free)

@@ -3,8 +3,7 @@
 //! A quantity's field names the tier whose price the page shows, so a buyer never gets another price without seeing it.
 
 use api_types::events::{
-    Area, AreaKind, Audience, CountsView, Day, EventView, SalePeriod, SaleState, SectionView,
-    TicketTypeView,
+    Area, AreaKind, Audience, CountsView, Day, EventView, SalePeriod, SaleState, SectionView, TicketTypeView,
 };
 use api_types::orders::OrderView;
 use api_types::problem::Code;
@@ -18,9 +17,7 @@ use super::cards::{Product, Row};
 use super::choice::{Choice, field_name};
 use super::tiers::Tiers;
 use super::wish::COUNT_MAX;
-use crate::shop::areas::{
-    FEW_IN_CATEGORY, counted_name, is_listed, period, product_name, shown_tier,
-};
+use crate::shop::areas::{FEW_IN_CATEGORY, counted_name, is_listed, period, product_name, shown_tier};
 use crate::shop::categories::letter;
 use crate::shop::format::{number, price};
 use crate::shop::markdown::Text;
@@ -44,11 +41,7 @@ pub struct Listing<'a> {
 }
 
 impl<'a> Listing<'a> {
-    pub fn without_quantities(
-        language: Language,
-        event: &'a EventView,
-        unlocked: &'a [String],
-    ) -> Self {
+    pub fn without_quantities(language: Language, event: &'a EventView, unlocked: &'a [String]) -> Self {
         Self {
             language,
             event,
@@ -79,9 +72,7 @@ impl<'a> Listing<'a> {
 
     pub fn extras(self) -> Products {
         let more = ProductTexts::of(self.language).more_extras;
-        Products::of_extras(self.areas(Area::is_extra), |count| {
-            fill(more, &[&count.to_string()])
-        })
+        Products::of_extras(self.areas(Area::is_extra), |count| fill(more, &[&count.to_string()]))
     }
 
     fn areas(self, is_meant: impl Fn(&Area) -> bool) -> Vec<Product> {
@@ -150,17 +141,14 @@ impl<'a> Listing<'a> {
 
     /// The tier for a quantity. If none has enough places, the one with the most.
     fn tier(self, area: &'a Area, count: u64) -> Option<&'a SectionView> {
-        let held = self
-            .sections(&area.name)
-            .find(|it| held_in(self.held, &it.name) > 0);
+        let held = self.sections(&area.name).find(|it| held_in(self.held, &it.name) > 0);
         let open = self.event.tiers_of(area).map(|(_, it)| it).chain(held);
         let open = open.filter(|it| self.places(it) > 0);
         let on_sale = self.event.tier_for(area, count);
         let is_undercut = |held: &SectionView| {
             let tiers = self.event.tiers_of(area).map(|(_, it)| it);
             let mut earlier = tiers.take_while(|it| it.name != held.name);
-            on_sale
-                .is_some_and(|new| new.price < held.price && earlier.any(|it| it.name == new.name))
+            on_sale.is_some_and(|new| new.price < held.price && earlier.any(|it| it.name == new.name))
         };
         held.filter(|it| self.places(it) >= count && !is_undercut(it))
             .or(on_sale)
@@ -169,10 +157,7 @@ impl<'a> Listing<'a> {
     }
 
     fn product(self, area: Option<&'a Area>, section: &'a SectionView) -> Product {
-        let (t, p) = (
-            PageTexts::of(self.language),
-            ProductTexts::of(self.language),
-        );
+        let (t, p) = (PageTexts::of(self.language), ProductTexts::of(self.language));
         let name = area.map_or(&section.name, |it| &it.name);
         let places = self.places(section);
         let opens_later = period(section) == SalePeriod::Scheduled;
@@ -248,9 +233,8 @@ impl<'a> Listing<'a> {
         let (left, old) = ((too_many - 1).to_string(), self.price(first.price));
         let changes = tiers.iter().map(|&(from, section)| {
             let rows = self.rows(Some(area), &area.name, section, 0).into_iter();
-            let rows = rows.map(|it| {
-                json!({"type": it.ticket_type, "field": it.field, "amount": it.amount, "price": it.price})
-            });
+            let rows = rows
+                .map(|it| json!({"type": it.ticket_type, "field": it.field, "amount": it.amount, "price": it.price}));
             let why = if section.price == first.price {
                 String::new()
             } else {
@@ -264,14 +248,9 @@ impl<'a> Listing<'a> {
 
     /// The highest quantity of a product, and the reason for it.
     fn limit(self, area: Option<&Area>, name: &str, section: &SectionView) -> (u64, String) {
-        let (t, p) = (
-            PageTexts::of(self.language),
-            ProductTexts::of(self.language),
-        );
+        let (t, p) = (PageTexts::of(self.language), ProductTexts::of(self.language));
         let allowed = match area.filter(|it| it.is_extra()) {
-            Some(extra) => extra
-                .max_per_order
-                .map_or(SEATS_PER_LEG_MAX as u16, u16::from),
+            Some(extra) => extra.max_per_order.map_or(SEATS_PER_LEG_MAX as u16, u16::from),
             None => self.ticket_limit().0,
         };
         let left = self.sections(name).map(|it| self.places(it)).max();
@@ -408,9 +387,7 @@ impl<'a> Listing<'a> {
         let sold = types.filter(|(number, (known, _))| {
             let is_kept = self.chosen(name, Some(*number)) > 0;
             let is_on_sale = !known.companion && !known.retired;
-            extra.is_none()
-                && !section.excluded_types.contains(&known.name)
-                && (is_on_sale || is_kept)
+            extra.is_none() && !section.excluded_types.contains(&known.name) && (is_on_sale || is_kept)
         });
         let sold: Vec<_> = sold.collect();
         match sold[..] {
@@ -424,18 +401,11 @@ impl<'a> Listing<'a> {
 }
 
 /// Takes a refused tier out of the choice for this quantity. A view can be older than the refusal, and would offer that tier again.
-pub fn apply_refusal(
-    event: &mut EventView,
-    choice: &Choice,
-    held: Option<&OrderView>,
-    refusal: &Refusal,
-) {
+pub fn apply_refusal(event: &mut EventView, choice: &Choice, held: Option<&OrderView>, refusal: &Refusal) {
     let name = refusal.text("section");
     let refused = event.sections.iter_mut().find(|it| Some(&*it.name) == name);
     let Some(SectionView {
-        name,
-        area: Some(tier),
-        ..
+        name, area: Some(tier), ..
     }) = refused
     else {
         return;
@@ -444,9 +414,7 @@ pub fn apply_refusal(
         tier.period = SalePeriod::Ended;
     } else if refusal.members.contains_key("next_tier") {
         let wanted = choice.standing.get(name).copied().map_or(0, u64::from);
-        tier.remaining = tier
-            .remaining
-            .min(wanted.saturating_sub(held_in(held, name) + 1));
+        tier.remaining = tier.remaining.min(wanted.saturating_sub(held_in(held, name) + 1));
     }
 }
 

@@ -19,12 +19,7 @@ pub struct Promo {
 }
 
 impl Promo {
-    pub fn of(
-        language: Language,
-        offer: &Offer,
-        event: &EventView,
-        held: Option<&OrderView>,
-    ) -> Self {
+    pub fn of(language: Language, offer: &Offer, event: &EventView, held: Option<&OrderView>) -> Self {
         let c = CodeTexts::of(language);
         let tickets_max = offer.tickets_max(held);
         let limit = fill(c.each, &[&tickets_max.to_string()]);

@@ -90,12 +90,7 @@ impl SeatsRequest<'_> {
         self.quantities_page(&selection.event, heading, form)
     }
 
-    pub(super) fn quantities_page(
-        &self,
-        event: &EventView,
-        heading: Heading,
-        form: QuantitiesForm,
-    ) -> Response {
+    pub(super) fn quantities_page(&self, event: &EventView, heading: Heading, form: QuantitiesForm) -> Response {
         let shop = &self.visitor.shop;
         let frame = self.visitor.frame(&event.name).of_event(shop, event);
         fresh_html(&QuantitiesPage {

@@ -60,10 +60,7 @@ impl SeatsRequest<'_> {
             }
         }
         about.instead = instead;
-        Ok(with_status(
-            status,
-            self.page(Choice::of(form), about).await?,
-        ))
+        Ok(with_status(status, self.page(Choice::of(form), about).await?))
     }
 
     /// The status of the page after a refusal, and its explanation.
@@ -105,9 +102,7 @@ impl SeatsRequest<'_> {
                 left.map(|left| (CodeTexts::of(self.visitor.language).each, left))
             }
             Some(Code::TOO_MANY_SEATS) => refusal.count("max").map(|max| (t.at_most, max)),
-            Some(Code::ALLOWANCE_EXCEEDED) => {
-                refusal.count("left").map(|left| (t.more_tickets, left))
-            }
+            Some(Code::ALLOWANCE_EXCEEDED) => refusal.count("left").map(|left| (t.more_tickets, left)),
             _ => None,
         };
         let Some((pattern, number)) = number else {

@@ -46,10 +46,8 @@ impl SimpleForm {
         event: &EventView,
         offer: Option<&Offer>,
     ) -> Result<Option<(Self, Products)>, Refusal> {
-        let is_simple = event.sections.len() == 1
-            && event.areas.is_empty()
-            && !event.has_seats()
-            && !event.needs_admission();
+        let is_simple =
+            event.sections.len() == 1 && event.areas.is_empty() && !event.has_seats() && !event.needs_admission();
         if !(is_simple && event.sale() == SaleState::Open && event.has_free_seats()) {
             return Ok(None);
         }
@@ -60,21 +58,13 @@ impl SimpleForm {
         } else if let Some((_, entries)) = current_order::ended(visitor, headers, id).await? {
             choice.add_entries(event, &entries);
         }
-        let latest =
-            CurrentOrder::read(&visitor.shop, headers, id).filter(|_| visitor.is_signed_in());
+        let latest = CurrentOrder::read(&visitor.shop, headers, id).filter(|_| visitor.is_signed_in());
         let owned = match latest {
             Some(latest) => bought(visitor, id, latest.id).await?,
             None => 0,
         };
         let left = event.max_per_buyer.saturating_sub(owned);
-        Ok(Self::of(
-            visitor,
-            event,
-            offer,
-            &choice,
-            held.as_ref(),
-            left,
-        ))
+        Ok(Self::of(visitor, event, offer, &choice, held.as_ref(), left))
     }
 
     fn of(
@@ -102,8 +92,7 @@ impl SimpleForm {
             return None;
         };
         ticket.max = ticket.max.min(left.into());
-        row.options
-            .retain(|(count, _)| (1..=ticket.max).contains(count));
+        row.options.retain(|(count, _)| (1..=ticket.max).contains(count));
         row.chosen = row.chosen.clamp(1, row.options.last()?.0);
         let (tickets_max, limit) = listing.ticket_limit();
         let form = Self {

@@ -96,12 +96,7 @@ impl SeatsRequest<'_> {
     }
 
     /// Copies names, answers and the billing address.
-    async fn copy_details(
-        &self,
-        event: &EventView,
-        earlier: &Attempt,
-        order: &ReserveAnswer,
-    ) -> Option<Difference> {
+    async fn copy_details(&self, event: &EventView, earlier: &Attempt, order: &ReserveAnswer) -> Option<Difference> {
         if earlier.id == order.order_id || event.about.questions.is_none() && !event.invoices {
             return None;
         }
@@ -120,14 +115,7 @@ impl SeatsRequest<'_> {
             let copied = self.visitor.caller().send(call).await?;
             if earlier.entries.has_late_answers {
                 let from = (earlier.id.as_str(), &earlier.entries);
-                return late_entries::apply(
-                    self.visitor,
-                    self.headers,
-                    event,
-                    from,
-                    &order.order_id,
-                )
-                .await;
+                return late_entries::apply(self.visitor, self.headers, event, from, &order.order_id).await;
             }
             Ok(copied.answers_left_out.then_some(Difference::Answers))
         };
@@ -163,11 +151,7 @@ fn compared(
     } else {
         for (section, _, count) in old.lines.iter().filter(|it| is_extra(event, &it.0)) {
             let name = product_name(event, section);
-            if new
-                .lines
-                .iter()
-                .all(|it| product_name(event, &it.0) != name)
-            {
+            if new.lines.iter().all(|it| product_name(event, &it.0) != name) {
                 all.push(Difference::Extra(section.clone(), *count));
             }
         }

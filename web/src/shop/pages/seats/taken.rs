@@ -22,13 +22,7 @@ pub struct Instead {
 }
 
 /// The seats that the API's refusal offers. `None` if it names too few.
-pub fn instead(
-    shop: &Shop,
-    language: Language,
-    event: &EventView,
-    form: &Form,
-    refusal: &Refusal,
-) -> Option<Instead> {
+pub fn instead(shop: &Shop, language: Language, event: &EventView, form: &Form, refusal: &Refusal) -> Option<Instead> {
     let count = form.all("seat").count();
     let offered = refusal.members.get("available_alternatives")?.as_array()?;
     let offered: Vec<&str> = offered.iter().filter_map(|id| id.as_str()).collect();
@@ -44,10 +38,9 @@ pub fn instead(
     let prices: BTreeSet<u64> = prices.collect::<Option<_>>()?;
     let names = names(t, &places);
     let described = match prices.first() {
-        Some(each) if prices.len() == 1 => fill(
-            t.seats_each,
-            &[&names, &ticket_price(language, *each, &event.currency)],
-        ),
+        Some(each) if prices.len() == 1 => {
+            fill(t.seats_each, &[&names, &ticket_price(language, *each, &event.currency)])
+        }
         _ => names,
     };
     let text = if refusal.is(Code::SINGLE_SEAT_LEFT) {
@@ -72,12 +65,9 @@ pub fn choose<'a>(offered: &[&'a str], count: usize) -> Option<Vec<&'a str>> {
         let (section, row, number) = parse_seat_id(id)?;
         by_row.entry((section, row)).or_default().push((number, id));
     }
-    let is_run =
-        |window: &&[(u16, &str)]| usize::from(window[count - 1].0 - window[0].0) == count - 1;
+    let is_run = |window: &&[(u16, &str)]| usize::from(window[count - 1].0 - window[0].0) == count - 1;
     by_row.values_mut().for_each(|seats| seats.sort_unstable());
-    let runs = by_row
-        .values()
-        .flat_map(|seats| seats.windows(count).filter(is_run));
+    let runs = by_row.values().flat_map(|seats| seats.windows(count).filter(is_run));
     // The run with the nearest seat; of two such runs the one whose other seats are nearer.
     let distances = |run: &&[(u16, &'a str)]| {
         let distance = |id: &str| offered.iter().position(|known| *known == id);

@@ -12,15 +12,8 @@ use crate::shop::Caller;
 use crate::shop::pages::entries::{Entries, is_extra};
 
 /// The further ticket types of a choice, for the places that `is_meant` selects.
-pub(super) fn wants(
-    event: &EventView,
-    choice: &Choice,
-    is_meant: impl Fn(&String) -> bool,
-) -> Vec<TicketTypeWant> {
-    let types = choice
-        .types
-        .iter()
-        .filter(|((place, _), _)| is_meant(place));
+pub(super) fn wants(event: &EventView, choice: &Choice, is_meant: impl Fn(&String) -> bool) -> Vec<TicketTypeWant> {
+    let types = choice.types.iter().filter(|((place, _), _)| is_meant(place));
     let wants = types.filter_map(|((place, number), count)| {
         Some(TicketTypeWant {
             place: place.clone(),
@@ -63,11 +56,7 @@ pub(super) async fn complete(
     for seat in &seats {
         tickets.extend(std::iter::repeat_n(seat, seat.ticket_count().into()));
     }
-    let held = Vec::from_iter(
-        tickets
-            .iter()
-            .map(|it| it.ticket_type().unwrap_or(ordinary)),
-    );
+    let held = Vec::from_iter(tickets.iter().map(|it| it.ticket_type().unwrap_or(ordinary)));
     let mut types = held.clone();
     let companions = companions::types(&event.ticket_types, &seats).unwrap_or_default();
     for (kind, proposed) in types.iter_mut().zip(companions) {
@@ -120,11 +109,7 @@ fn carried<'a>(
     };
     let old = earlier.tickets();
     let old_places = Vec::from_iter(old.iter().map(|it| it.0));
-    let new_places = Vec::from_iter(
-        tickets
-            .iter()
-            .map(|it| it.seat_id().unwrap_or(it.section())),
-    );
+    let new_places = Vec::from_iter(tickets.iter().map(|it| it.seat_id().unwrap_or(it.section())));
     let pairs = pair_tickets(&old_places, &new_places, |old, new| {
         (lacks_field(old) && lacks_field(new)).then_some(usize::from(old != new))
     });

@@ -54,8 +54,8 @@ impl Tiers {
             };
             step("ended", (tier, section), &state)
         });
-        let is_later = period(shown) == SalePeriod::Scheduled
-            || event.sale() == SaleState::Scheduled && listing.choice.is_none();
+        let is_later =
+            period(shown) == SalePeriod::Scheduled || event.sale() == SaleState::Scheduled && listing.choice.is_none();
         let state = if is_later { p.tier_first } else { p.tier_now };
         let current = step("now", all[at], state);
         let next = all[at + 1..].iter().find(|(_, it)| is_to_come(it));

@@ -42,14 +42,9 @@ impl Wish {
 
     /// Whether an order has what the visitor asks for.
     pub fn is_met_by(self, order: &OrderView) -> bool {
-        let is_wheelchair =
-            |place: &PlaceView| place.features.iter().any(|name| name == "wheelchair");
+        let is_wheelchair = |place: &PlaceView| place.features.iter().any(|name| name == "wheelchair");
         let mut places = order.seats.iter().filter_map(|seat| seat.place());
-        let mut prices = order
-            .seats
-            .iter()
-            .filter(|it| !it.is_extra())
-            .map(|seat| seat.price());
+        let mut prices = order.seats.iter().filter(|it| !it.is_extra()).map(|seat| seat.price());
         admission_count(order) == self.count
             && (!self.accessible || places.any(is_wheelchair))
             && prices.all(|price| self.max_price == 0 || price <= self.max_price)

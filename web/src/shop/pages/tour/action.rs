@@ -211,18 +211,10 @@ fn general_sale(
     };
     let (name, at, path) = match tour.phases.iter().find(is_general) {
         Some(it) => (it.name.as_str(), it.opens_at.as_str(), room_path(it)),
-        None => (
-            r.general_sale,
-            first_own_sale(tour)?.1,
-            "#phases".to_owned(),
-        ),
+        None => (r.general_sale, first_own_sale(tour)?.1, "#phases".to_owned()),
     };
     let time = venue_time(first, at).short(language, this_year(visitor, first));
-    Some((
-        question.to_owned(),
-        path,
-        fill(r.sale_opens, &[name, &time]),
-    ))
+    Some((question.to_owned(), path, fill(r.sale_opens, &[name, &time])))
 }
 
 /// `Thursday 28 January, 22:00 CET`, with the year if it is another one. `at` is an RFC 3339 time.

@@ -94,20 +94,10 @@ pub(super) fn stands_for(night: &EventView, tour: &TourView) -> bool {
     }
 }
 
-pub(super) async fn page(
-    visitor: &Visitor,
-    event: &EventView,
-    tour: &TourView,
-    headers: &HeaderMap,
-) -> PageResult {
+pub(super) async fn page(visitor: &Visitor, event: &EventView, tour: &TourView, headers: &HeaderMap) -> PageResult {
     room::remember_night(visitor, event);
     let first = match leading_night(tour).filter(|it| it.event_id != event.event_id) {
-        Some(night) => Some(
-            visitor
-                .caller()
-                .send(calls::event_show(&night.event_id))
-                .await?,
-        ),
+        Some(night) => Some(visitor.caller().send(calls::event_show(&night.event_id)).await?),
         None => None,
     };
     let (shop, first) = (&visitor.shop, first.as_ref().unwrap_or(event));
@@ -128,14 +118,10 @@ pub(super) async fn page(
     });
     joined.extend(elsewhere);
     page.action = page.action.for_buyer(visitor, first, tour, &joined);
-    if joined
-        .iter()
-        .any(|it| it.status.state() == QueueState::Admitted)
-    {
+    if joined.iter().any(|it| it.status.state() == QueueState::Admitted) {
         let purchases = Box::pin(Purchases::load(visitor, tour)).await?;
         if purchases.count() >= tour.max_per_buyer.into() {
-            page.action
-                .show_limit(&page.frame, visitor.language, &purchases);
+            page.action.show_limit(&page.frame, visitor.language, &purchases);
         }
     }
     if page.action.joins {
@@ -150,31 +136,20 @@ pub(super) async fn page(
 
 impl<'a> TourPage<'a> {
     /// The page as a guest sees it, with the title and picture of `event`.
-    pub fn preview(
-        visitor: &Visitor,
-        event: &'a EventView,
-        tour: &TourView,
-    ) -> Result<Self, Failure> {
+    pub fn preview(visitor: &Visitor, event: &'a EventView, tour: &TourView) -> Result<Self, Failure> {
         let lists = lists(visitor, event, tour)?;
         Ok(Self::new(visitor, (event, event), tour, lists))
     }
 
     /// `first` gives the page its title, picture and description.
-    fn new(
-        visitor: &Visitor,
-        (event, first): (&'a EventView, &EventView),
-        tour: &TourView,
-        lists: Arc<str>,
-    ) -> Self {
+    fn new(visitor: &Visitor, (event, first): (&'a EventView, &EventView), tour: &TourView, lists: Arc<str>) -> Self {
         let (shop, language) = (&visitor.shop, visitor.language);
         let (t, r) = (PageTexts::of(language), TourTexts::of(language));
         let sale = Sale::main(tour, shop.now(), None);
         let facts = EventFacts::of(language, event);
         let night = tour.nights.iter().find(|it| it.event_id == event.event_id);
         let range = night.and_then(|it| prices::range(tour.prices_of(it)));
-        let range = range.map_or(String::new(), |it| {
-            prices_between(language, it, &event.currency)
-        });
+        let range = range.map_or(String::new(), |it| prices_between(language, it, &event.currency));
         let data = StructuredData::of(shop, language, event, &facts.when, &range);
         let (mut banner, mut links) = (Banner::large(visitor, first), Vec::new());
         match nights::span(visitor, tour, i16::MIN) {

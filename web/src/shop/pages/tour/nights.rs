@@ -73,11 +73,7 @@ impl<'a> Stock<'a> {
     pub fn seats(self, language: Language, night: &NightView) -> Result<Option<u64>, &'static str> {
         let (t, r) = (PageTexts::of(language), TourTexts::of(language));
         let some = |seats, none| {
-            if seats > 0 {
-                Ok(Some(seats))
-            } else {
-                Err(none)
-            }
+            if seats > 0 { Ok(Some(seats)) } else { Err(none) }
         };
         match (night.sale(), self) {
             (SaleState::SoldOut, _) => Err(t.sold_out),
@@ -142,8 +138,7 @@ impl NightList {
         let line = |night: &&NightView| {
             let start = start(night);
             let own_month = start.as_ref().map(|it| it.civil_date().first_of_month());
-            let heading =
-                own_month.filter(|_| own_month != last_month && nights.len() > UNFOLDED_MAX);
+            let heading = own_month.filter(|_| own_month != last_month && nights.len() > UNFOLDED_MAX);
             last_month = own_month;
             let seats = stock.seats(language, night);
             let held = unpaid.iter().find(|it| it.night.event_id == night.event_id);
@@ -170,9 +165,7 @@ impl NightList {
                 },
                 dots: seats.ok().flatten().filter(|it| *it < FEW).unwrap_or(0),
                 is_gone: seats.is_err() && held.is_none(),
-                price: range.map_or(String::new(), |[min, _]| {
-                    ticket_price(language, min, &first.currency)
-                }),
+                price: range.map_or(String::new(), |[min, _]| ticket_price(language, min, &first.currency)),
                 has_higher_prices: range.is_some_and(|[min, max]| min < max),
             }
         };
@@ -197,11 +190,7 @@ pub fn leading_night(tour: &TourView) -> Option<&NightView> {
 
 /// The nights except those that have begun and sell no more.
 pub fn upcoming(tour: &TourView, now: Timestamp) -> impl Iterator<Item = &NightView> {
-    let has_begun = move |it: &NightView| {
-        it.starts_at
-            .as_deref()
-            .is_some_and(|at| has_passed(at, now))
-    };
+    let has_begun = move |it: &NightView| it.starts_at.as_deref().is_some_and(|at| has_passed(at, now));
     let nights = tour.nights.iter();
     nights.filter(move |it| !(is_over(it) && has_begun(it)))
 }

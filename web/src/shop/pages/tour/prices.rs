@@ -37,13 +37,12 @@ impl PriceFolds {
     pub fn of(visitor: &Visitor, first: &EventView, tour: &TourView) -> Self {
         let (language, currency) = (visitor.language, first.currency.as_str());
         let nights = upcoming(tour, visitor.shop.now());
-        let nights =
-            nights.filter(|it| it.price_list.is_some() && it.sale() != SaleState::Cancelled);
+        let nights = nights.filter(|it| it.price_list.is_some() && it.sale() != SaleState::Cancelled);
         let mut groups: Vec<(String, Vec<&NightView>)> = Vec::new();
         for night in nights {
             let own = place(night);
-            let known = (groups.iter_mut())
-                .find(|(place, nights)| *place == own && nights[0].price_list == night.price_list);
+            let known =
+                (groups.iter_mut()).find(|(place, nights)| *place == own && nights[0].price_list == night.price_list);
             match known {
                 Some((_, nights)) => nights.push(night),
                 None => groups.push((own, vec![night])),
@@ -61,8 +60,7 @@ impl PriceFolds {
                     1 => String::new(),
                     _ => dates(language, nights),
                 },
-                range: range(prices)
-                    .map_or(String::new(), |it| prices_between(language, it, currency)),
+                range: range(prices).map_or(String::new(), |it| prices_between(language, it, currency)),
                 lines: prices.iter().map(line).collect(),
             }
         };
@@ -88,9 +86,10 @@ fn name(language: Language, category: &ListedPrice) -> String {
 }
 
 fn dates(language: Language, nights: &[&NightView]) -> String {
-    let named = nights.iter().take(NAMED_DATES_MAX).map(|night| {
-        start(night).map_or_else(|| night.name.clone(), |it| it.short_day_of_month(language))
-    });
+    let named = nights
+        .iter()
+        .take(NAMED_DATES_MAX)
+        .map(|night| start(night).map_or_else(|| night.name.clone(), |it| it.short_day_of_month(language)));
     let more = nights.len().saturating_sub(NAMED_DATES_MAX);
     and_more(language, Vec::from_iter(named).join(", "), more)
 }
@@ -98,9 +97,6 @@ fn dates(language: Language, nights: &[&NightView]) -> String {
 fn and_more(language: Language, named: String, more: usize) -> String {
     match more {
         0 => named,
-        _ => fill(
-            PageTexts::of(language).and_more,
-            &[&named, &more.to_string()],
-        ),
+        _ => fill(PageTexts::of(language).and_more, &[&named, &more.to_string()]),
     }
 }

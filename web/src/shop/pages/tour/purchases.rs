@@ -42,9 +42,7 @@ impl<'a> Purchases<'a> {
     /// The admissions that count towards the limit.
     pub fn count(&self) -> usize {
         let owned = self.owned.iter().flatten().map(|(_, count)| *count);
-        owned
-            .chain(self.unpaid.iter().map(|it| it.admissions))
-            .sum()
+        owned.chain(self.unpaid.iter().map(|it| it.admissions)).sum()
     }
 }
 
@@ -61,9 +59,7 @@ async fn owned_tickets<'a>(
     tour: &'a TourView,
 ) -> Result<Option<Vec<(&'a NightView, usize)>>, Refusal> {
     let caller = visitor.caller();
-    let mut list = caller
-        .send(calls::tickets_list().query(&LONGEST_PAGE))
-        .await?;
+    let mut list = caller.send(calls::tickets_list().query(&LONGEST_PAGE)).await?;
     if !list.complete || list.next.is_some() {
         return Ok(None);
     }
@@ -86,10 +82,7 @@ async fn owned_tickets<'a>(
 }
 
 /// The orders that still hold admissions to a night of the tour.
-async fn unpaid_orders<'a>(
-    visitor: &Visitor,
-    tour: &'a TourView,
-) -> Result<Vec<UnpaidOrder<'a>>, Refusal> {
+async fn unpaid_orders<'a>(visitor: &Visitor, tour: &'a TourView) -> Result<Vec<UnpaidOrder<'a>>, Refusal> {
     let (caller, t) = (visitor.caller(), PageTexts::of(visitor.language));
     let call = calls::orders_list().query(&LONGEST_PAGE);
     let is_unpaid = |state| matches!(state, OrderState::Pending | OrderState::ActionRequired);
@@ -101,8 +94,8 @@ async fn unpaid_orders<'a>(
         };
         let order = caller.send(calls::order_show(&listed.order_id)).await?;
         let until = order.held_until.as_deref().and_then(text::parse_time);
-        let has_expired = order.state() == OrderState::Pending
-            && until.is_some_and(|until| until <= visitor.shop.now());
+        let has_expired =
+            order.state() == OrderState::Pending && until.is_some_and(|until| until <= visitor.shop.now());
         let admissions = usize::from(admission_count(&order));
         if is_unpaid(order.state()) && !has_expired && admissions > 0 {
             let (state, button) = match order.price.amount {

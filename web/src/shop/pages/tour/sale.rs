@@ -38,15 +38,8 @@ impl<'a> Sale<'a> {
         };
         let queues = || phases().filter(|it| it.ballot.is_none());
         let open = queues()
-            .filter(|it| {
-                has_passed(&it.opens_at, now) && it.available.iter().any(|it| it.seats > 0)
-            })
-            .min_by_key(|it| {
-                (
-                    it.state == PhaseState::Paused,
-                    it.access != Access::Everybody,
-                )
-            });
+            .filter(|it| has_passed(&it.opens_at, now) && it.available.iter().any(|it| it.seats > 0))
+            .min_by_key(|it| (it.state == PhaseState::Paused, it.access != Access::Everybody));
         let phase = open
             .or_else(|| phases().find(|it| it.ballot.is_some() && !is_closed_ballot(it, now)))
             .or_else(|| queues().find(|it| !has_passed(&it.opens_at, now)));
@@ -59,16 +52,16 @@ impl<'a> Sale<'a> {
         };
         let sells = |night: &NightView| {
             let at = night.own_sale_at.as_deref();
-            night.sale() == SaleState::Open
-                && at.is_some_and(|at| has_passed(at, now) || !is_planned_end(at))
+            night.sale() == SaleState::Open && at.is_some_and(|at| has_passed(at, now) || !is_planned_end(at))
         };
         match (phase, first_own_sale(tour)) {
             (Some(phase), _) => Self::Phase(phase),
             _ if have_phases_ended && tour.nights.iter().any(sells) => Self::Own,
             (None, Some((night, at))) => Self::OwnLater(night, at),
             (None, None) if have_phases_ended => Self::OwnUnannounced,
-            (None, None) => (queues().next().or_else(|| phases().next()))
-                .map_or(Self::None(SaleState::Closed), Self::Phase),
+            (None, None) => {
+                (queues().next().or_else(|| phases().next())).map_or(Self::None(SaleState::Closed), Self::Phase)
+            }
         }
     }
 

@@ -8,9 +8,7 @@ use locale::format::LocalTime;
 use super::nights::upcoming;
 use super::sale::{Sale, first_own_sale};
 use crate::shop::Visitor;
-use crate::shop::pages::phases::{
-    button, has_passed, is_closed_ballot, room_path, terms, this_year, venue_time,
-};
+use crate::shop::pages::phases::{button, has_passed, is_closed_ballot, room_path, terms, this_year, venue_time};
 use crate::shop::texts::fill;
 use crate::texts::{PageTexts, TourTexts};
 
@@ -47,11 +45,7 @@ impl Clock<'_> {
     fn time(&self, at: &str) -> String {
         let time = venue_time(self.night, at);
         let text = time.short(self.visitor.language, this_year(self.visitor, self.night));
-        if self.names_zone {
-            time.with_zone(text)
-        } else {
-            text
-        }
+        if self.names_zone { time.with_zone(text) } else { text }
     }
 }
 
@@ -71,9 +65,8 @@ impl Timeline {
             lines.extend(tour.phases.iter().map(line));
             lines.extend(Line::of_own_sale(&clock, tour, main));
         }
-        let is_drawn_later = |it: &PhaseView| {
-            it.state != PhaseState::Ended && it.ballot.is_none() && !has_passed(&it.opens_at, now)
-        };
+        let is_drawn_later =
+            |it: &PhaseView| it.state != PhaseState::Ended && it.ballot.is_none() && !has_passed(&it.opens_at, now);
         Self {
             r,
             zone: zone.map_or(String::new(), |zone| fill(r.times_in, &[&zone])),
@@ -91,9 +84,7 @@ fn common_zone(visitor: &Visitor, first: &EventView, tour: &TourView) -> Option<
         let closes_at = it.ballot.as_ref().map(|it| it.closes_at.as_str());
         [closes_at, Some(it.opens_at.as_str()), it.ends_at.as_deref()]
     });
-    let times = times
-        .chain([first_own_sale(tour).map(|(_, at)| at)])
-        .flatten();
+    let times = times.chain([first_own_sale(tour).map(|(_, at)| at)]).flatten();
     let coming = times.filter(|at| !has_passed(at, visitor.shop.now()));
     let name = |time: LocalTime| time.with_zone(String::new()).trim().to_owned();
     let mut zones = coming.map(|at| name(venue_time(first, at)));
@@ -127,11 +118,7 @@ impl Line {
         if !is_main {
             line.links.push((room_path(phase), button(visitor, phase)));
         }
-        if let Some(ballot) = phase
-            .ballot
-            .as_ref()
-            .filter(|_| !is_closed_ballot(phase, now))
-        {
+        if let Some(ballot) = phase.ballot.as_ref().filter(|_| !is_closed_ballot(phase, now)) {
             note.push(fill(r.register_by, &[&clock.time(&ballot.closes_at)]));
             let closing = format!("{path}/closing.ics");
             line.links.push((closing, r.closing_to_calendar));
@@ -140,10 +127,7 @@ impl Line {
             line.links.push((opening, t.to_calendar));
         }
         // The main action says when an open sale ends.
-        let ends_at = phase
-            .ends_at
-            .as_deref()
-            .filter(|_| !(is_main && has_opened));
+        let ends_at = phase.ends_at.as_deref().filter(|_| !(is_main && has_opened));
         note.extend(ends_at.map(|at| fill(r.ends_at, &[&clock.time(at)])));
         Self {
             note: note.join(" "),

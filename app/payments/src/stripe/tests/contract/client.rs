@@ -70,23 +70,13 @@ pub(super) fn program(talk: &Talk) -> String {
     for (number, (call, answer)) in talk.calls.values().enumerate() {
         let (endpoint, id) = Endpoint::of(&call.method, &call.path).expect("the stand-in knows it");
         let line = |endpoint: &Endpoint| (endpoint.method, endpoint.path);
-        let position = ENDPOINTS
-            .iter()
-            .position(|known| line(known) == line(endpoint));
+        let position = ENDPOINTS.iter().position(|known| line(known) == line(endpoint));
         let position = position.expect("it is in the table");
         let (function, at) = function_of(endpoint);
         let parameters = form_of(call).to_json();
-        program.push_str(&format!(
-            "const sent{number}: Strict<Sent{position}> = {parameters};\n"
-        ));
-        let id = if at == 1 {
-            format!("{id:?}, ")
-        } else {
-            String::new()
-        };
-        program.push_str(&format!(
-            "await stripe.{function}({id}sent{number} as never);\n"
-        ));
+        program.push_str(&format!("const sent{number}: Strict<Sent{position}> = {parameters};\n"));
+        let id = if at == 1 { format!("{id:?}, ") } else { String::new() };
+        program.push_str(&format!("await stripe.{function}({id}sent{number} as never);\n"));
         program.push_str(&match &answer.body["error"] {
             Value::Null => format!("({}) satisfies Part<Got{position}>;\n", answer.body),
             error => check_error(error),
@@ -105,9 +95,7 @@ pub(super) fn program(talk: &Talk) -> String {
 /// The TypeScript type of a possibly nested form parameter, such as `payment_method_data[type]`, within the type `parent`.
 fn type_at(parent: &str, name: &str) -> String {
     let parts = name.split(['[', ']']).filter(|part| !part.is_empty());
-    parts.fold(parent.to_owned(), |parent, part| {
-        format!("At<{parent}, {part:?}>")
-    })
+    parts.fold(parent.to_owned(), |parent, part| format!("At<{parent}, {part:?}>"))
 }
 
 fn check_error(error: &Value) -> String {

@@ -14,8 +14,7 @@ pub(super) fn install(version: &str) -> Option<PathBuf> {
     let (_, name) = version.split_once('.').expect("a date and a name");
     // The newest releases say which release belongs to a version. Their names here contain the version, so that a new version
     // is not searched in releases that were installed for an older one.
-    let newest =
-        format!("stripe-{version}@npm:stripe@latest stripe-js-{name}@npm:@stripe/stripe-js@latest");
+    let newest = format!("stripe-{version}@npm:stripe@latest stripe-js-{name}@npm:@stripe/stripe-js@latest");
     let newest = test_programs::npm_packages(&newest)?;
     let changes = read(&newest.join(format!("stripe-{version}/CHANGELOG.md")));
     let client = release_of_api(&changes, version);

@@ -29,11 +29,7 @@ impl Talk {
 /// The parameters of a call.
 pub(super) fn form_of(call: &Call) -> Form {
     let query = call.path.split_once('?').map_or("", |(_, query)| query);
-    let text = if call.method == "GET" {
-        query
-    } else {
-        &call.body
-    };
+    let text = if call.method == "GET" { query } else { &call.body };
     Form::parse(text).expect("the stand-in has read it")
 }
 
@@ -41,23 +37,12 @@ pub(super) fn form_of(call: &Call) -> Form {
 fn kind_of(call: &Call, answer: &Answer) -> String {
     let (endpoint, _) = Endpoint::of(&call.method, &call.path).expect("the stand-in knows it");
     let parameters = form_of(call).sorted().into_iter().map(|(name, value)| {
-        let is_word = value
-            .bytes()
-            .all(|byte| byte.is_ascii_lowercase() || byte == b'_');
-        if is_word {
-            format!("{name}={value}")
-        } else {
-            name
-        }
+        let is_word = value.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_');
+        if is_word { format!("{name}={value}") } else { name }
     });
     let parameters: Vec<String> = parameters.collect();
     let code = &answer.body["error"]["code"];
-    format!(
-        "{} {} {} {code}",
-        endpoint.method,
-        endpoint.path,
-        parameters.join("&")
-    )
+    format!("{} {} {} {code}", endpoint.method, endpoint.path, parameters.join("&"))
 }
 
 /// Returns the result of an async gateway call without an async runtime. This works because the Stripe stand-in answers at once.
@@ -128,15 +113,7 @@ fn pay(gateway: &dyn PaymentGateway, stripe: &StandIn, method: &str, currency: &
 /// Runs the Stripe gateway against a simulated Stripe, and records the requests and responses. The run covers every gateway operation with
 /// every payment method, and the scenarios of the payment failure tests.
 pub(crate) fn talk() -> Talk {
-    let methods = [
-        "card",
-        "paypal",
-        "ideal",
-        "bancontact",
-        "eps",
-        "twint",
-        "sepa_debit",
-    ];
+    let methods = ["card", "paypal", "ideal", "bancontact", "eps", "twint", "sepa_debit"];
     let methods = methods.map(str::to_owned).to_vec();
     let stripe = StandIn::new();
     stripe.account().methods = methods.clone();
@@ -161,11 +138,7 @@ pub(crate) fn talk() -> Talk {
     }
     // The contents are compared elsewhere.
     let _ = now(gateway.list(Timestamp(0), None));
-    let last = stripe
-        .account()
-        .intents()
-        .last()
-        .map(|intent| intent.id.clone());
+    let last = stripe.account().intents().last().map(|intent| intent.id.clone());
     let _ = now(gateway.list(Timestamp(1), last.as_deref()));
     stripe.account().domains.push("shop.example".to_owned());
     // The second call deletes the endpoint of the first.
@@ -176,14 +149,9 @@ pub(crate) fn talk() -> Talk {
 
     let mut account = stripe.account();
     account.settle_refunds();
-    let paid = account
-        .intents()
-        .iter()
-        .find(|intent| intent.status == "succeeded");
+    let paid = account.intents().iter().find(|intent| intent.status == "succeeded");
     let paid = paid.expect("a payment has succeeded").id.clone();
-    account
-        .dispute(&paid, "fraudulent")
-        .expect("it was captured");
+    account.dispute(&paid, "fraudulent").expect("it was captured");
     account.win_dispute(&paid).expect("it is disputed");
     drop(account);
     now(gateway.list(Timestamp(0), None)).expect("the disputes are listed");

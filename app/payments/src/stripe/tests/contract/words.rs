@@ -36,15 +36,9 @@ fn known(types: &Path, words: &mut BTreeSet<String>) {
 /// Finds the string literals in the Rust source `code`, ignoring comment lines and the test module. Each literal is returned between the
 /// source text that precedes it and the source text that follows it on the same line.
 fn literals(code: &str) -> Vec<(&str, &str, &str)> {
-    let code = code
-        .split("#[cfg(test)]\nmod tests")
-        .next()
-        .unwrap_or_default();
+    let code = code.split("#[cfg(test)]\nmod tests").next().unwrap_or_default();
     let mut found = Vec::new();
-    for line in code
-        .lines()
-        .filter(|line| !line.trim_start().starts_with("//"))
-    {
+    for line in code.lines().filter(|line| !line.trim_start().starts_with("//")) {
         let parts: Vec<&str> = line.split('"').collect();
         let inner = (1..parts.len().saturating_sub(1)).step_by(2);
         found.extend(inner.map(|at| (parts[at - 1], parts[at], parts[at + 1])));

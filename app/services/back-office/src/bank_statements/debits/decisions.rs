@@ -74,9 +74,7 @@ impl Decision {
     }
 
     fn has_order(&self, order: Option<OrderId>) -> bool {
-        self.shares
-            .iter()
-            .any(|it| Some(OrderId(it.order)) == order)
+        self.shares.iter().any(|it| Some(OrderId(it.order)) == order)
     }
 
     /// The positions of the orders about which it decides: that which a clerk has named, or else all open ones.
@@ -100,8 +98,7 @@ impl Decision {
         let is_meant = |it: &Record<Transfer>| {
             it.content.is_open
                 && Money(it.content.cents) == self.left
-                && (self.has_order(it.order)
-                    || self.shares.is_empty() && it.party.iban == case.entry.party.iban)
+                && (self.has_order(it.order) || self.shares.is_empty() && it.party.iban == case.entry.party.iban)
         };
         if let Some(at) = listed.returns.iter().position(is_meant) {
             (self.transfer, self.left) = (Some(at), Money::ZERO);
@@ -111,17 +108,12 @@ impl Decision {
 
 impl Case<'_> {
     /// The positions of the listed payments of the same payer or text whose amount `fits`, the closest first.
-    fn payments(
-        &self,
-        listed: &Listed,
-        decision: &Decision,
-        fits: impl Fn(&Record<Entry>) -> bool,
-    ) -> Vec<usize> {
+    fn payments(&self, listed: &Listed, decision: &Decision, fits: impl Fn(&Record<Entry>) -> bool) -> Vec<usize> {
         let (debit, party) = (&self.entry.content, &self.entry.party);
         let is_equal = |it: &Record<Entry>| {
             let payment = &it.content;
-            let has_other_iban = ![&it.party.iban, &party.iban].iter().any(|it| it.is_empty())
-                && it.party.iban != party.iban;
+            let has_other_iban =
+                ![&it.party.iban, &party.iban].iter().any(|it| it.is_empty()) && it.party.iban != party.iban;
             let has_same_text = match debit.subject {
                 0 => !payer(party).is_empty() && payer(party) == payer(&it.party),
                 subject => subject == payment.subject,
@@ -135,12 +127,7 @@ impl Case<'_> {
         let all = listed.payments.iter().enumerate();
         let all = all.filter(|(_, it)| Money(debit.rest) == debit.whole() && is_equal(it));
         let mut all: Vec<_> = all.collect();
-        all.sort_by_key(|(_, it)| {
-            (
-                it.content.rest.abs_diff(debit.rest),
-                !decision.has_order(it.order),
-            )
-        });
+        all.sort_by_key(|(_, it)| (it.content.rest.abs_diff(debit.rest), !decision.has_order(it.order)));
         all.into_iter().map(|(at, _)| at).collect()
     }
 
@@ -160,35 +147,27 @@ impl Case<'_> {
             let is_meant = named.is_some() || !claim.is_taken || claim.day <= debit.day;
             let paid = posting::paid(&self.books.context, id).await?;
             // Only a clerk can say that a transfer has paid a surcharge of an order that was paid otherwise.
-            let paid = paid.filter(|it| {
-                is_meant && (it.is_transfer || named.is_some()) && it.has_currency(&debit.currency)
-            });
+            let paid =
+                paid.filter(|it| is_meant && (it.is_transfer || named.is_some()) && it.has_currency(&debit.currency));
             if let Some(paid) = paid.filter(|it| !it.reversals.contains(&self.entry.id)) {
                 // With release 0.5, a clerk has recorded a reversal as a payout.
                 needs_clerk |= debit.form == 0 && !paid.payouts.is_empty();
                 // A clerk may have accepted a shortfall whose rest arrived separately. Only a clerk charges that rest.
                 let (booked, lost) = (Money(claim.amount), paid.money.charged_back);
-                let is_own =
-                    named.is_none() && booked > lost && (lost.is_zero() || booked - lost >= rest);
-                needs_clerk |=
-                    booked.is_positive() && !is_own && paid.price > paid.money.charged_back;
+                let is_own = named.is_none() && booked > lost && (lost.is_zero() || booked - lost >= rest);
+                needs_clerk |= booked.is_positive() && !is_own && paid.price > paid.money.charged_back;
                 let brought = match named {
                     Some(_) => paid.money.paid,
                     None if is_own => booked,
                     None => paid.price,
                 };
-                orders.push((
-                    at,
-                    brought.saturating_sub(paid.money.charged_back),
-                    !claim.is_taken,
-                ));
+                orders.push((at, brought.saturating_sub(paid.money.charged_back), !claim.is_taken));
             }
         }
         orders.retain(|(_, brought, _)| brought.is_positive());
         let brought: Money = orders.iter().map(|it| it.1).sum();
         if named.is_none() {
-            let is_equal =
-                |it: &Record<Entry>| [it.content.whole(), Money(it.content.rest)].contains(&rest);
+            let is_equal = |it: &Record<Entry>| [it.content.whole(), Money(it.content.rest)].contains(&rest);
             let mut equal = self.payments(listed, &decision, is_equal);
             if equal.is_empty() {
                 // Some banks add a fee. The debit is then for the payment that comes closest to it.
@@ -201,14 +180,8 @@ impl Case<'_> {
             decision.payment = equal.first().copied();
             if let Some(payment) = decision.payment.map(|at| &listed.payments[at]) {
                 // A single listed payment is the one that a clerk has recorded by hand, so both stand for the same money.
-                let is_named = |at: usize| {
-                    payment
-                        .order
-                        .is_none_or(|it| it.0 == decision.shares[at].order)
-                };
-                let by_hand = orders
-                    .iter()
-                    .filter(|it| it.2 && equal.len() == 1 && is_named(it.0));
+                let is_named = |at: usize| payment.order.is_none_or(|it| it.0 == decision.shares[at].order);
+                let by_hand = orders.iter().filter(|it| it.2 && equal.len() == 1 && is_named(it.0));
                 let recorded: Money = by_hand.map(|it| it.1).sum();
                 let unbooked = Money(payment.content.rest);
                 decision.left -= unbooked.saturating_sub(recorded);
@@ -222,8 +195,7 @@ impl Case<'_> {
             if orders.len() > 1 && brought > decision.left {
                 return Ok(Err(Doubt::SeveralOrders));
             }
-            decision.is_certain =
-                self.debit.content.is_certain && !needs_clerk && rest == debit.whole();
+            decision.is_certain = self.debit.content.is_certain && !needs_clerk && rest == debit.whole();
             for (at, brought, _) in orders {
                 let taken = brought.min(decision.left);
                 decision.shares[at].taken = taken.0;
@@ -243,11 +215,7 @@ impl Case<'_> {
     ///
     /// # Errors
     /// `PRICE_CHANGED` if it pays only a part of a debt, or is more than the orders have.
-    pub(super) async fn refund(
-        &self,
-        listed: &Listed,
-        named: Option<&Order>,
-    ) -> Result<Option<Decision>, Problem> {
+    pub(super) async fn refund(&self, listed: &Listed, named: Option<&Order>) -> Result<Option<Decision>, Problem> {
         let (mut decision, debit) = (Decision::new(Stage::Refunding, self), &self.entry.content);
         let rest = Money(debit.rest);
         let (mut orders, mut spare) = (Vec::new(), None);
@@ -260,8 +228,7 @@ impl Case<'_> {
                 for (request, amount) in &paid.payouts {
                     // The debit of a payout file is recognized by its mark.
                     let transfer = self.books.get::<Transfer>((*request).into())?;
-                    let is_filed =
-                        transfer.is_some_and(|it| it.content.is_open || it.content.file.is_some());
+                    let is_filed = transfer.is_some_and(|it| it.content.is_open || it.content.file.is_some());
                     if !is_filed {
                         recorded += *amount;
                     }
@@ -273,9 +240,8 @@ impl Case<'_> {
         let owed: Money = orders.iter().map(|it| it.2.money.owed).sum();
         if recorded < rest {
             // The listed payment of an order that was recorded by hand is no spare money.
-            let is_spare = |it: &Record<Entry>| {
-                it.content.rest == debit.rest && it.content.reason != BankReason::Recorded
-            };
+            let is_spare =
+                |it: &Record<Entry>| it.content.rest == debit.rest && it.content.reason != BankReason::Recorded;
             decision.payment = self.payments(listed, &decision, is_spare).first().copied();
             decision.spare = spare.filter(|_| decision.payment.is_none() && owed != rest);
             if decision.payment.is_some() || decision.spare.is_some() {
@@ -297,10 +263,7 @@ impl Case<'_> {
         };
         let refundable = orders.iter().filter(|it| room(&it.2).is_positive());
         let income: Money = refundable.clone().map(|it| room(&it.2)).sum();
-        let debts = orders
-            .iter()
-            .filter(|it| it.2.money.owed.is_positive())
-            .count();
+        let debts = orders.iter().filter(|it| it.2.money.owed.is_positive()).count();
         let beyond = decision.left.saturating_sub(recorded);
         if debts > 1 && beyond.is_positive() && beyond < owed
             || refundable.count() > 1 && owed < beyond && beyond < owed + income
@@ -333,19 +296,13 @@ impl Case<'_> {
             (_, true) => {
                 "nothing was recorded; more is owed, so dismiss the entry, and record the payout when all of it is paid"
             }
-            (_, false) => {
-                "nothing was recorded; the debit is more than can be refunded for its orders"
-            }
+            (_, false) => "nothing was recorded; the debit is more than can be refunded for its orders",
         };
         Err(Problem::new(Code::PRICE_CHANGED, detail))
     }
 
     /// Stores a decision together with what it takes from the list.
-    pub(super) async fn store(
-        &mut self,
-        decision: Decision,
-        listed: &mut Listed,
-    ) -> Result<(), Problem> {
+    pub(super) async fn store(&mut self, decision: Decision, listed: &mut Listed) -> Result<(), Problem> {
         let (books, mut records) = (self.books, Vec::new());
         if let Some(payment) = decision.payment.map(|at| &mut listed.payments[at]) {
             payment.close();
@@ -356,29 +313,18 @@ impl Case<'_> {
             records.push(books.next(transfer));
         }
         for share in decision.shares.iter().filter(|it| !it.is_done) {
-            let is_new = self
-                .debit
-                .content
-                .shares
-                .iter()
-                .all(|it| it.order != share.order);
+            let is_new = self.debit.content.shares.iter().all(|it| it.order != share.order);
             let has_spare = decision.spare == Some(share.order);
             if is_new || has_spare || share.matched > 0 {
                 let mut claim = books.claim(OrderId(share.order))?;
                 claim.content.matched += share.matched;
                 let spare = &mut claim.content.spare;
-                if let Some(at) = spare
-                    .iter()
-                    .position(|it| has_spare && *it == self.entry.content.rest)
-                {
+                if let Some(at) = spare.iter().position(|it| has_spare && *it == self.entry.content.rest) {
                     spare.remove(at);
                 }
                 if is_new {
                     claim.content.add_debit();
-                    records.extend(
-                        self.entry
-                            .mention(books, claim.person(), OrderId(share.order)),
-                    );
+                    records.extend(self.entry.mention(books, claim.person(), OrderId(share.order)));
                 }
                 records.push(books.next(&mut claim));
             }

@@ -105,8 +105,7 @@ pub(super) async fn advance(books: &Books, audit: &AuditContext) -> Result<(), P
     books.catch_up().await?;
     let open_debits = |books: &Books| {
         let mut entries = books.open::<Entry>()?;
-        let is_due =
-            |it: &Entry| it.reason == BankReason::Reversal && it.stage != Some(Stage::Posted);
+        let is_due = |it: &Entry| it.reason == BankReason::Reversal && it.stage != Some(Stage::Posted);
         entries.retain(|it| is_due(&it.content));
         entries.sort_by_key(|it| it.content.day);
         Ok(entries)
@@ -128,9 +127,7 @@ pub(super) async fn advance(books: &Books, audit: &AuditContext) -> Result<(), P
         match Box::pin(case.advance(&mut listed)).await {
             Ok(()) => {}
             // The entry stays listed and its orders suspended. It must not fail all later imports.
-            Err(problem)
-                if [Code::PAYMENT_DISPUTED, Code::PRICE_CHANGED].contains(&problem.code()) =>
-            {
+            Err(problem) if [Code::PAYMENT_DISPUTED, Code::PRICE_CHANGED].contains(&problem.code()) => {
                 tracing::error!(entry = id, ?problem, "the ledger refuses a bank debit");
             }
             Err(problem) => failure = Some(problem),
@@ -142,10 +139,7 @@ pub(super) async fn advance(books: &Books, audit: &AuditContext) -> Result<(), P
 /// Suspends an order that a clerk has recorded as paid by transfer, if it has an open debit.
 pub async fn suspend_after_payment(context: &Context, id: &str) -> Result<(), Problem> {
     let order = text::parse_order(id).ok_or_else(sale::orders::unknown_order)?;
-    let Some(event) = context.read(order.home(), |ledger, _| {
-        ledger.order(order).map(|it| it.event)
-    })?
-    else {
+    let Some(event) = context.read(order.home(), |ledger, _| ledger.order(order).map(|it| it.event))? else {
         return Ok(());
     };
     let books = Books::of_house(context, HouseId(context.event(event)?.organizer));
@@ -155,13 +149,7 @@ pub async fn suspend_after_payment(context: &Context, id: &str) -> Result<(), Pr
     books.catch_up_orders().await?;
     for entry in books.calculate(Books::open::<Entry>).await? {
         let is_open = |it: &Share| it.order == order.0 && !it.is_done;
-        if entry.content.stage == Some(Stage::Open)
-            && debit_of(&books, entry.id)?
-                .content
-                .shares
-                .iter()
-                .any(is_open)
-        {
+        if entry.content.stage == Some(Stage::Open) && debit_of(&books, entry.id)?.content.shares.iter().any(is_open) {
             posting::suspend(context, order, &entry).await?;
         }
     }
@@ -201,8 +189,7 @@ pub(super) async fn resolve(
             _ => Some(Decision::dismissal(&case)),
         };
         let unclear = || Problem::field("order", "the order that the debit is about");
-        case.store(decision.ok_or_else(unclear)?, &mut listed)
-            .await?;
+        case.store(decision.ok_or_else(unclear)?, &mut listed).await?;
     }
     if case.stage() != Stage::Posted {
         Box::pin(case.post()).await?;
@@ -217,8 +204,7 @@ pub(super) async fn resolve(
             books.save(logged, vec![books.next(&mut case.entry)]).await
         }
         (_, BankAction::Dismiss) => {
-            case.store(Decision::dismissal(&case), &mut Listed::default())
-                .await?;
+            case.store(Decision::dismissal(&case), &mut Listed::default()).await?;
             Box::pin(case.post()).await
         }
         _ => Ok(()),
@@ -243,11 +229,7 @@ async fn suspend_again(books: &Books, order: OrderId, debit: u128) -> Result<(),
 }
 
 impl<'a> Case<'a> {
-    fn of(
-        books: &'a Books,
-        audit: &'a AuditContext,
-        entry: Record<Entry>,
-    ) -> Result<Self, Problem> {
+    fn of(books: &'a Books, audit: &'a AuditContext, entry: Record<Entry>) -> Result<Self, Problem> {
         let debit = debit_of(books, entry.id)?;
         Ok(Self {
             books,
@@ -262,11 +244,7 @@ impl<'a> Case<'a> {
     }
 
     fn logged(&self, action: &'static str) -> catalogue::AuditEntry {
-        let about = format!(
-            "{} amount {}",
-            text::id(self.entry.id),
-            self.entry.content.rest
-        );
+        let about = format!("{} amount {}", text::id(self.entry.id), self.entry.content.rest);
         self.audit.entry(&self.books.context, action, about)
     }
 
@@ -288,13 +266,11 @@ impl<'a> Case<'a> {
         let shares = self.open_shares().into_iter().map(|it| OrderId(it.order));
         let orders = Vec::from_iter(shares.chain(named.map(|it| it.id)));
         let mut entries = self.books.calculate(Books::open::<Entry>).await?;
-        entries
-            .retain(|it| it.is_being_booked() && it.order.is_some_and(|id| orders.contains(&id)));
+        entries.retain(|it| it.is_being_booked() && it.order.is_some_and(|id| orders.contains(&id)));
         for entry in &mut entries {
             let obstacles = booking::finish(self.books, self.audit, &mut [entry]).await?;
             if obstacles.contains(&Some(BankReason::Unfinished)) {
-                let detail =
-                    "a payment of its order is not finished; decide about the debit afterwards";
+                let detail = "a payment of its order is not finished; decide about the debit afterwards";
                 return Err(Problem::new(Code::ORDER_IN_PAYMENT, detail));
             }
             self.books.catch_up().await?;
@@ -333,8 +309,7 @@ impl<'a> Case<'a> {
             let order = OrderId(share.order);
             if stage == Stage::Reversing && share.taken > 0 {
                 let clerk = self.audit.caller.person;
-                posting::charge_back(context, order, self.entry.id, Money(share.taken), clerk)
-                    .await?;
+                posting::charge_back(context, order, self.entry.id, Money(share.taken), clerk).await?;
             }
             posting::set_suspended(context, order, self.entry.id, false).await?;
         }
@@ -342,9 +317,7 @@ impl<'a> Case<'a> {
         for share in &decided {
             let mut claim = books.claim(OrderId(share.order))?;
             match stage {
-                Stage::Reversing if share.taken > 0 => {
-                    claim.content.reversed_on = self.entry.content.day
-                }
+                Stage::Reversing if share.taken > 0 => claim.content.reversed_on = self.entry.content.day,
                 // The order stays out of payout files, because the debit is not in its books.
                 Stage::Dismissing => continue,
                 _ => claim.content.remove_debit(),
@@ -356,9 +329,7 @@ impl<'a> Case<'a> {
         }
         let content = &mut self.entry.content;
         match stage {
-            Stage::Reversing if left > 0 => {
-                (content.rest, content.stage) = (left, Some(Stage::Open))
-            }
+            Stage::Reversing if left > 0 => (content.rest, content.stage) = (left, Some(Stage::Open)),
             Stage::Reversing => content.stage = Some(Stage::Posted),
             _ => self.entry.close(),
         }
@@ -370,11 +341,7 @@ impl<'a> Case<'a> {
     /// Returns the ledger's refusal, if an order has changed since the decision.
     async fn record_refunds(&self) -> Result<Option<Problem>, Problem> {
         let (books, request) = (self.books, self.debit.content.request);
-        for share in self
-            .open_shares()
-            .iter()
-            .filter(|it| it.taken + it.refunded > 0)
-        {
+        for share in self.open_shares().iter().filter(|it| it.taken + it.refunded > 0) {
             let order = OrderId(share.order);
             let clerk = self.audit.caller.person;
             let paid = posting::paid(&books.context, order).await?;
@@ -390,13 +357,9 @@ impl<'a> Case<'a> {
                 posting::set_suspended(&books.context, order, *id, false).await?;
             }
             let (debts, amount) = (Money(share.taken), Money(share.refunded));
-            let refusal =
-                posting::pay_out(&books.context, order, debts, amount, clerk, request).await;
+            let refusal = posting::pay_out(&books.context, order, debts, amount, clerk, request).await;
             let is_recorded = matches!(refusal, Ok(None));
-            for id in debits
-                .into_iter()
-                .filter(|it| *it != self.entry.id || !is_recorded)
-            {
+            for id in debits.into_iter().filter(|it| *it != self.entry.id || !is_recorded) {
                 suspend_again(books, order, id).await?;
             }
             if !is_recorded {
@@ -409,13 +372,7 @@ impl<'a> Case<'a> {
     /// Opens the entry for another decision, which finds the payouts that were recorded.
     async fn take_back_refund(&mut self) -> Result<(), Problem> {
         let (books, mut records) = (self.books, Vec::new());
-        for share in self
-            .debit
-            .content
-            .shares
-            .iter_mut()
-            .filter(|it| !it.is_done)
-        {
+        for share in self.debit.content.shares.iter_mut().filter(|it| !it.is_done) {
             let mut claim = books.claim(OrderId(share.order))?;
             claim.content.matched = claim.content.matched.saturating_sub(share.matched);
             records.push(books.next(&mut claim));

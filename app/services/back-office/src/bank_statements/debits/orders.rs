@@ -13,21 +13,11 @@ use crate::bank_statements::records::{Books, Entry, Record, Stage};
 
 fn references(entry: &Record<Entry>) -> Vec<Reference> {
     let mut all = Reference::find_in(&entry.party.text);
-    all.extend(
-        entry
-            .content
-            .reference
-            .as_deref()
-            .and_then(Reference::parse),
-    );
+    all.extend(entry.content.reference.as_deref().and_then(Reference::parse));
     all
 }
 
-fn find(
-    books: &Books,
-    entry: &Record<Entry>,
-    named: &BTreeMap<Reference, Vec<Referenced>>,
-) -> Result<Debit, Problem> {
+fn find(books: &Books, entry: &Record<Entry>, named: &BTreeMap<Reference, Vec<Referenced>>) -> Result<Debit, Problem> {
     let found = references(entry);
     let found = found.iter().filter_map(|it| named.get(it)).flatten();
     let mut orders = BTreeSet::from_iter(found.map(|it| it.order.id.0));
@@ -69,10 +59,7 @@ fn find(
     };
     Ok(Debit {
         is_certain: is_named || meant.len() == 1,
-        shares: with_exchanges(books, orders)?
-            .into_iter()
-            .map(share)
-            .collect(),
+        shares: with_exchanges(books, orders)?.into_iter().map(share).collect(),
         ..Debit::default()
     })
 }
@@ -80,16 +67,9 @@ fn find(
 /// The orders, and then those to which exchanges have carried their money. A refund of these has the old order's reference.
 fn with_exchanges(books: &Books, orders: BTreeSet<u128>) -> Result<Vec<u128>, Problem> {
     let (mut all, mut next) = (Vec::from_iter(orders), 0);
-    while let Some(id) = all
-        .get(next)
-        .filter(|_| next < ORDERS_MAX)
-        .map(|it| OrderId(*it))
-    {
+    while let Some(id) = all.get(next).filter(|_| next < ORDERS_MAX).map(|it| OrderId(*it)) {
         let mut later: Vec<u128> = books.context.read(id.home(), |ledger, _| {
-            let links = ledger
-                .order(id)
-                .into_iter()
-                .flat_map(|it| it.later_exchanges());
+            let links = ledger.order(id).into_iter().flat_map(|it| it.later_exchanges());
             links.map(|it| it.order.0).collect()
         })?;
         later.retain(|it| !all.contains(it));
@@ -101,10 +81,7 @@ fn with_exchanges(books: &Books, orders: BTreeSet<u128>) -> Result<Vec<u128>, Pr
 }
 
 /// Stores the orders of those debits that have none yet, and marks their claims. Earlier releases have left such debits too.
-pub(super) async fn assign(
-    books: &Books,
-    mut entries: Vec<Record<Entry>>,
-) -> Result<Vec<Record<Entry>>, Problem> {
+pub(super) async fn assign(books: &Books, mut entries: Vec<Record<Entry>>) -> Result<Vec<Record<Entry>>, Problem> {
     let is_new = |it: &Record<Entry>| it.content.stage.is_none();
     if !entries.iter().any(is_new) {
         return Ok(entries);

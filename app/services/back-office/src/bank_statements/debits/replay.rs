@@ -28,10 +28,7 @@ pub(in crate::bank_statements) enum Decided {
 type Decisions = (Option<u128>, Vec<(OrderId, Decided)>);
 
 /// The clerk of a debit's latest decision, and the result for each order.
-pub(in crate::bank_statements) fn decisions_of(
-    books: &Books,
-    entry: u128,
-) -> Result<Decisions, Problem> {
+pub(in crate::bank_statements) fn decisions_of(books: &Books, entry: u128) -> Result<Decisions, Problem> {
     let debit = debit_of(books, entry)?.content;
     let decided = |share: &Share| match share {
         _ if !share.is_done => Decided::Open,
@@ -52,10 +49,7 @@ pub(in crate::bank_statements) fn decisions_of(
 }
 
 /// Ends the suspensions of an order by debits that are decided, and resumes the others.
-pub(in crate::bank_statements) async fn follow_decisions(
-    books: &Books,
-    order: OrderId,
-) -> Result<(), Problem> {
+pub(in crate::bank_statements) async fn follow_decisions(books: &Books, order: OrderId) -> Result<(), Problem> {
     for debit in posting::debits_of(&books.context, order).await? {
         let shares = debit_of(books, debit)?.content.shares;
         if shares.iter().any(|it| it.order == order.0 && it.is_done) {

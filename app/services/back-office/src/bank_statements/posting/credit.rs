@@ -47,11 +47,7 @@ fn withdrawal_id(entry: u128) -> u64 {
 }
 
 /// The credit of an order, and of the orders to which exchanges have carried its money.
-async fn granted_from(
-    live: &Context,
-    first: OrderId,
-    entry: u128,
-) -> Result<Vec<Granted>, Problem> {
+async fn granted_from(live: &Context, first: OrderId, entry: u128) -> Result<Vec<Granted>, Problem> {
     let (mut due, mut all) = (vec![first], Vec::new());
     while let Some(id) = due.pop() {
         let deadline = live.config.limits.deadline;
@@ -80,20 +76,11 @@ fn refund(order: OrderId, clerk: BuyerId, request: u64, scope: RefundScope) -> C
 }
 
 /// Withdraws the credit that has no money any more, as far as the buyer has not spent it. Repeating it changes nothing.
-pub(super) async fn withdraw(
-    live: &Context,
-    first: OrderId,
-    entry: u128,
-    clerk: BuyerId,
-) -> Result<(), Problem> {
+pub(super) async fn withdraw(live: &Context, first: OrderId, entry: u128, clerk: BuyerId) -> Result<(), Problem> {
     let all = granted_from(live, first, entry).await?;
     // A chargeback takes the money of valid tickets first, so any income that is left with unpaid credit belongs to no ticket.
     let cover = unsigned(all.iter().map(|it| it.cover).sum());
-    let mut unpaid = all
-        .iter()
-        .map(|it| it.amount)
-        .sum::<Money>()
-        .saturating_sub(cover);
+    let mut unpaid = all.iter().map(|it| it.amount).sum::<Money>().saturating_sub(cover);
     for granted in all
         .iter()
         .filter(|it| it.amount.is_positive() && it.withdrawn.is_zero())
@@ -106,9 +93,7 @@ pub(super) async fn withdraw(
         let context = locate(live, order).await?;
         context.leave_archive(granted.event).await?;
         gather_granted(&context, order).await?;
-        let account = context.read(order.home(), |ledger, _| {
-            ledger.granted_to(ledger.order(order)?)
-        })?;
+        let account = context.read(order.home(), |ledger, _| ledger.granted_to(ledger.order(order)?))?;
         let balance = live.read(order.home(), |ledger, _| {
             account.map_or(Money::ZERO, |it| ledger.balances().of(it))
         })?;
@@ -117,13 +102,7 @@ pub(super) async fn withdraw(
             continue;
         }
         let scope = RefundScope::WithdrawCredit { amount };
-        match propose(
-            live,
-            order,
-            refund(order, clerk, withdrawal_id(entry), scope),
-        )
-        .await?
-        {
+        match propose(live, order, refund(order, clerk, withdrawal_id(entry), scope)).await? {
             None => unpaid -= amount,
             // The buyer or a concurrent request was faster.
             Some(Rejection::AmountTooHigh { .. } | Rejection::OrderExistsWithDifferentContent) => {
@@ -142,21 +121,11 @@ pub(super) async fn withdraw(
 }
 
 /// After the money of a reversal has arrived again, records the credit that it has withdrawn as a debt. Repeating it changes nothing.
-pub(super) async fn owe_withdrawn(
-    live: &Context,
-    first: OrderId,
-    entry: u128,
-    clerk: BuyerId,
-) -> Result<(), Problem> {
+pub(super) async fn owe_withdrawn(live: &Context, first: OrderId, entry: u128, clerk: BuyerId) -> Result<(), Problem> {
     let all = granted_from(live, first, entry).await?;
     for granted in all.iter().filter(|it| it.withdrawn.is_positive()) {
         let (order, amount) = (granted.order, granted.withdrawn);
-        let command = refund(
-            order,
-            clerk,
-            withdrawal_id(entry) + 1,
-            RefundScope::Amount { amount },
-        );
+        let command = refund(order, clerk, withdrawal_id(entry) + 1, RefundScope::Amount { amount });
         // Another debit of the order can prevent it. That must not keep the payment from being booked.
         if let Some(why) = propose(&locate(live, order).await?, order, command).await? {
             live.metrics.payments.count_alarm();

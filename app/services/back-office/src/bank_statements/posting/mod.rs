@@ -40,10 +40,7 @@ impl Paid {
 }
 
 pub fn unfinished() -> Problem {
-    Problem::new(
-        Code::OUTCOME_UNKNOWN,
-        "a debit is not finished; repeat the request",
-    )
+    Problem::new(Code::OUTCOME_UNKNOWN, "a debit is not finished; repeat the request")
 }
 
 /// A context that shows the order.
@@ -69,9 +66,7 @@ pub async fn paid(live: &Context, id: OrderId) -> Result<Option<Paid>, Problem> 
             price,
             currency,
             money: Totals::of(postings.iter()).money(),
-            reversals: disputes
-                .filter_map(|it| text::parse_id(it.id.as_str()))
-                .collect(),
+            reversals: disputes.filter_map(|it| text::parse_id(it.id.as_str())).collect(),
             payouts: payouts.map(|it| (it.request, it.amount)).collect(),
         })
     })
@@ -80,40 +75,27 @@ pub async fn paid(live: &Context, id: OrderId) -> Result<Option<Paid>, Problem> 
 /// Entry and amount of the reversals that an order still bears.
 pub fn charged_back(ledger: &Ledger, order: OrderId) -> Vec<(u128, Money)> {
     let disputes = ledger.disputes_of(order).iter();
-    let open = disputes
-        .filter(|it| it.status == DisputeStatus::ChargedBack && it.reason.as_str() == REVERSAL);
+    let open = disputes.filter(|it| it.status == DisputeStatus::ChargedBack && it.reason.as_str() == REVERSAL);
     open.filter_map(|it| Some((text::parse_id(it.id.as_str())?, it.amount)))
         .collect()
 }
 
 /// Returns a rejection that a repetition would get too. Afterwards the local replica has the result.
-pub async fn propose(
-    context: &Context,
-    order: OrderId,
-    command: Command,
-) -> Result<Option<Rejection>, Problem> {
+pub async fn propose(context: &Context, order: OrderId, command: Command) -> Result<Option<Rejection>, Problem> {
     use Rejection::*;
     let (home, deadline) = (order.home(), context.config.limits.deadline);
-    let outcome = context
-        .backend
-        .propose(home, command, deadline)
-        .await?
-        .outcome;
+    let outcome = context.backend.propose(home, command, deadline).await?.outcome;
     context.live().backend.catch_up(home, deadline).await?;
     match outcome.err() {
-        Some(
-            Overloaded | RefundsMax | EventSealed | OrderMayBeArchived | OrderInPayment
-            | VersionOld,
-        ) => Err(unfinished()),
+        Some(Overloaded | RefundsMax | EventSealed | OrderMayBeArchived | OrderInPayment | VersionOld) => {
+            Err(unfinished())
+        }
         rejection => Ok(rejection),
     }
 }
 
 fn refused(why: Rejection) -> Problem {
-    Problem::new(
-        Code::PAYMENT_DISPUTED,
-        format!("the debit cannot be recorded: {why}"),
-    )
+    Problem::new(Code::PAYMENT_DISPUTED, format!("the debit cannot be recorded: {why}"))
 }
 
 fn suspension(order: OrderId, entry: u128, is_open: bool, at: Timestamp, amount: Money) -> Command {
@@ -153,23 +135,12 @@ pub async fn suspend(live: &Context, order: OrderId, entry: &Record<Entry>) -> R
     if known_suspension(&context, order, entry.id)? != Some(None) {
         return Ok(());
     }
-    let first = suspension(
-        order,
-        entry.id,
-        true,
-        Timestamp(0),
-        Money(entry.content.rest),
-    );
+    let first = suspension(order, entry.id, true, Timestamp(0), Money(entry.content.rest));
     report(&context, order, first).await
 }
 
 /// Ends a suspension, or resumes one.
-pub async fn set_suspended(
-    live: &Context,
-    order: OrderId,
-    entry: u128,
-    is_open: bool,
-) -> Result<(), Problem> {
+pub async fn set_suspended(live: &Context, order: OrderId, entry: u128, is_open: bool) -> Result<(), Problem> {
     let context = locate(live, order).await?;
     let (at, amount) = match known_suspension(&context, order, entry)? {
         None => return Ok(()),
@@ -177,12 +148,7 @@ pub async fn set_suspended(
         Some(Some((_, (at, amount)))) => (at.plus_ms(1), amount),
         Some(None) => (Timestamp(1), Money::ZERO),
     };
-    report(
-        &context,
-        order,
-        suspension(order, entry, is_open, at, amount),
-    )
-    .await
+    report(&context, order, suspension(order, entry, is_open, at, amount)).await
 }
 
 /// The entries that have ever suspended an order.
@@ -190,9 +156,7 @@ pub async fn debits_of(live: &Context, order: OrderId) -> Result<Vec<u128>, Prob
     locate(live, order).await?.read(order.home(), |ledger, _| {
         let all = ledger.suspensions_of(order).iter();
         let debits = all.filter(|it| it.cause == SuspensionCause::BankDebit);
-        debits
-            .filter_map(|it| text::parse_id(it.id.as_str()))
-            .collect()
+        debits.filter_map(|it| text::parse_id(it.id.as_str())).collect()
     })
 }
 
@@ -212,12 +176,7 @@ pub async fn charge_back(
 }
 
 /// Records that the money of a reversal has arrived again.
-pub async fn undo_chargeback(
-    live: &Context,
-    order: OrderId,
-    entry: u128,
-    clerk: BuyerId,
-) -> Result<(), Problem> {
+pub async fn undo_chargeback(live: &Context, order: OrderId, entry: u128, clerk: BuyerId) -> Result<(), Problem> {
     record_dispute(live, order, entry, DisputeStatus::Won, Money::ZERO, None).await?;
     Box::pin(credit::owe_withdrawn(live, order, entry, clerk)).await
 }
@@ -235,8 +194,7 @@ async fn record_dispute(
     let due = |context: &Context| {
         context.read(order.home(), |ledger, _| {
             let known = ledger.dispute(order, &id);
-            let is_recorded =
-                known.is_some_and(|it| [status, DisputeStatus::Won].contains(&it.status));
+            let is_recorded = known.is_some_and(|it| [status, DisputeStatus::Won].contains(&it.status));
             let attempt = ledger.order(order).map_or(0, |it| it.attempts);
             (!is_recorded).then_some((
                 attempt,
@@ -258,8 +216,7 @@ async fn record_dispute(
             carried: Box::pin(carried_money(&context, order, Loss::Dispute)).await?,
             transfer_clerk,
         };
-        if let Some(why) =
-            propose(&context, order, Command::RecordDispute(Box::new(report))).await?
+        if let Some(why) = propose(&context, order, Command::RecordDispute(Box::new(report))).await?
             && due(&locate(live, order).await?)?.is_some()
         {
             return Err(refused(why));
@@ -319,10 +276,7 @@ pub async fn pay_out(
         Some(value).filter(|it| it.is_positive() && *it <= amount)
     })?;
     let amount = amount - voiding.unwrap_or_default();
-    let rest = refund(
-        1 + u64::from(voiding.is_some()),
-        RefundScope::Amount { amount },
-    );
+    let rest = refund(1 + u64::from(voiding.is_some()), RefundScope::Amount { amount });
     let commands = [
         (debts, payout),
         (voiding.unwrap_or_default(), recorded_refund(of_tickets)),

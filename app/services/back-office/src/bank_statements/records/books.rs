@@ -38,9 +38,7 @@ impl Books {
     ) -> Result<Self, Problem> {
         let rights = context.rights(caller);
         let house = rights.house(chosen, Task::Orders)?;
-        tasks
-            .iter()
-            .try_for_each(|task| rights.require_in(*task, house))?;
+        tasks.iter().try_for_each(|task| rights.require_in(*task, house))?;
         let books = Self {
             context: context.clone(),
             house,
@@ -95,10 +93,7 @@ impl Books {
         work: impl FnOnce(&Self) -> Result<T, Problem> + Send + 'static,
     ) -> Result<T, Problem> {
         let books = self.clone();
-        self.context
-            .calculations
-            .run(None, move || work(&books))
-            .await?
+        self.context.calculations.run(None, move || work(&books)).await?
     }
 
     pub(in crate::bank_statements) fn account(&self) -> Result<BankAccount, Problem> {
@@ -120,10 +115,7 @@ impl Books {
     }
 
     /// [`Entry::subject`] of sorted references.
-    pub(in crate::bank_statements) fn subject<'a>(
-        &self,
-        references: impl IntoIterator<Item = &'a str>,
-    ) -> u64 {
+    pub(in crate::bank_statements) fn subject<'a>(&self, references: impl IntoIterator<Item = &'a str>) -> u64 {
         match String::from_iter(references) {
             none if none.is_empty() => 0,
             all => self.hash(&all),
@@ -131,14 +123,12 @@ impl Books {
     }
 
     fn has_erased_mention(&self, entry: u128, count: u8) -> bool {
-        (0..count)
-            .map(|number| mention_id(entry, number))
-            .any(|id| {
-                read_people(&*self.context.backend, |people, _| {
-                    let mention = people.bank_record(self.house, id);
-                    mention.is_some_and(|it| it.party.is_empty())
-                })
+        (0..count).map(|number| mention_id(entry, number)).any(|id| {
+            read_people(&*self.context.backend, |people, _| {
+                let mention = people.bank_record(self.house, id);
+                mention.is_some_and(|it| it.party.is_empty())
             })
+        })
     }
 
     /// Whether the house has no records.
@@ -178,20 +168,14 @@ impl Books {
     }
 
     /// `None` also for a record of another kind.
-    pub(in crate::bank_statements) fn get<T: Content>(
-        &self,
-        id: u128,
-    ) -> Result<Option<Record<T>>, Problem> {
+    pub(in crate::bank_statements) fn get<T: Content>(&self, id: u128) -> Result<Option<Record<T>>, Problem> {
         let stored = read_people(&*self.context.backend, |people, _| {
             people.bank_record(self.house, id).cloned()
         });
         stored.map_or(Ok(None), |stored| self.decrypt(&stored))
     }
 
-    pub(in crate::bank_statements) fn claim(
-        &self,
-        order: OrderId,
-    ) -> Result<Record<OrderBankState>, Problem> {
+    pub(in crate::bank_statements) fn claim(&self, order: OrderId) -> Result<Record<OrderBankState>, Problem> {
         let id = self.id_of(&format!("order {}", order.0));
         let new = || Record::new(id, OrderBankState::default(), BankParty::default());
         Ok(self.get(id)?.unwrap_or_else(new))
@@ -224,12 +208,11 @@ impl Books {
             return Ok(None);
         };
         let content: T = serde_json::from_slice(content).map_err(|_| unreadable())?;
-        let party =
-            if stored.party.is_empty() || self.has_erased_mention(stored.id, content.mentions()) {
-                Some(BankParty::default())
-            } else {
-                open(&stored.party).and_then(|it| serde_json::from_slice(&it).ok())
-            };
+        let party = if stored.party.is_empty() || self.has_erased_mention(stored.id, content.mentions()) {
+            Some(BankParty::default())
+        } else {
+            open(&stored.party).and_then(|it| serde_json::from_slice(&it).ok())
+        };
         Ok(Some(Record {
             id: stored.id,
             revision: stored.revision,
@@ -241,10 +224,7 @@ impl Books {
     }
 
     /// Advances the record to its next revision, and returns that for [`Self::save`].
-    pub(in crate::bank_statements) fn next<T: Content>(
-        &self,
-        record: &mut Record<T>,
-    ) -> BankRecord {
+    pub(in crate::bank_statements) fn next<T: Content>(&self, record: &mut Record<T>) -> BankRecord {
         let context = &self.context;
         let seal = |plain: &[u8]| {
             context

@@ -187,8 +187,7 @@ pub(super) struct OrderBankState {
 impl OrderBankState {
     pub fn add_spare(&mut self, amount: Money) {
         self.spare.push(amount.0);
-        self.spare
-            .drain(..self.spare.len().saturating_sub(SPARE_MAX));
+        self.spare.drain(..self.spare.len().saturating_sub(SPARE_MAX));
     }
 
     /// Marks the order for a new debit, which is counted when its orders are stored.
@@ -318,12 +317,7 @@ impl Record<Entry> {
     }
 
     /// From now on, the erasure of this order's buyer deletes the party too. The result has to be saved with the entry.
-    pub fn mention(
-        &mut self,
-        books: &Books,
-        person: Option<BuyerId>,
-        order: OrderId,
-    ) -> Option<BankRecord> {
+    pub fn mention(&mut self, books: &Books, person: Option<BuyerId>, order: OrderId) -> Option<BankRecord> {
         let person = person.filter(|_| self.content.mentions < MENTIONS_MAX)?;
         let party = BankParty {
             text: text::id(order.0),
@@ -401,8 +395,5 @@ fn is_empty(party: &BankParty) -> bool {
 }
 
 pub(super) fn unknown() -> Problem {
-    Problem::new(
-        Code::BANK_ENTRY_UNKNOWN,
-        "it is not in the list, or not any more",
-    )
+    Problem::new(Code::BANK_ENTRY_UNKNOWN, "it is not in the list, or not any more")
 }

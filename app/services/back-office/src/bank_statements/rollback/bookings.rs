@@ -94,9 +94,7 @@ impl Booking<'_> {
             self.books.catch_up_orders().await?;
         }
         let paid = posting::paid(context, id).await?;
-        let is_own = context.read(id.home(), |ledger, _| {
-            refuse_other_payment(ledger, id, &method).is_ok()
-        })?;
+        let is_own = context.read(id.home(), |ledger, _| refuse_other_payment(ledger, id, &method).is_ok())?;
         match standing(context, id)?.0 {
             Standing::PaidByTransfer if paid.is_some() => Ok(true),
             Standing::Over | Standing::PaidOtherwise => Ok(false),
@@ -121,8 +119,7 @@ impl Booking<'_> {
         let (listed, result) = match rest {
             Money::ZERO => {
                 let kind = BankNoticeKind::PaymentReturned;
-                let mut notice =
-                    notices::about(books, kind, order, cause, reference, received.clone());
+                let mut notice = notices::about(books, kind, order, cause, reference, received.clone());
                 (books.next(&mut notice), "has already gone back")
             }
             _ => {
@@ -144,10 +141,7 @@ impl Booking<'_> {
         };
         self.claim.party = BankParty::default();
         records.extend([listed, books.next(&mut self.claim)]);
-        let text = format!(
-            "has lost its transfer of {}, which {result}",
-            money(&received)
-        );
+        let text = format!("has lost its transfer of {}, which {result}", money(&received));
         // The finding comes first, because no later comparison sees the booking.
         report(books, order, &text).await?;
         books.save(None, records).await?;

@@ -36,10 +36,7 @@ use super::{debits, notices};
 pub struct Comparison(pub Context);
 
 impl BankRecords for Comparison {
-    fn before_steps<'a>(
-        &'a self,
-        steps: &'a [(ShardId, RepairStep)],
-    ) -> BoxFuture<'a, Result<(), Problem>> {
+    fn before_steps<'a>(&'a self, steps: &'a [(ShardId, RepairStep)]) -> BoxFuture<'a, Result<(), Problem>> {
         Box::pin(reservations::list_lost(&self.0, steps))
     }
 
@@ -95,10 +92,7 @@ async fn report(books: &Books, order: OrderId, text: &str) -> Result<(), Problem
     let (order, house) = (text::id(order.0), text::id(books.house.0));
     let text = format!("bank: order {order} of house {house} {text}");
     tracing::warn!(finding = text, "comparison of bank records");
-    let findings = vec![Finding {
-        text,
-        measure: None,
-    }];
+    let findings = vec![Finding { text, measure: None }];
     let (backend, deadline) = (&books.context.backend, books.context.config.limits.deadline);
     let command = CatalogueCommand::RecordFindings { findings };
     let committed = backend.propose_own_change(command, deadline).await?;

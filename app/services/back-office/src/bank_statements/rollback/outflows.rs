@@ -33,9 +33,7 @@ async fn record(books: &Books, order: OrderId, mut outflows: Vec<Outflow>) -> Re
     outflows.sort_by_key(|it| (it.at, it.source));
     let Some(paid) = posting::paid(context, order).await? else {
         let is_sold = context.read(order.home(), |ledger, _| {
-            ledger
-                .order(order)
-                .is_some_and(|it| !it.was_paid() && it.is_sold())
+            ledger.order(order).is_some_and(|it| !it.was_paid() && it.is_sold())
         })?;
         // The copy has ended in the middle of the booking, which the shard is completing.
         if is_sold && standing(context, order)?.0 == Standing::PaidByTransfer {
@@ -92,9 +90,7 @@ fn missing_payouts<'a>(paid: &Paid, outflows: &[&'a Outflow]) -> Vec<(&'a Outflo
     for &outflow in outflows {
         let amount = Money(outflow.amount.amount);
         let recorded = match outflow.kind {
-            OutflowKind::Filed { request } if paid.payouts.iter().any(|it| it.0 == request) => {
-                amount
-            }
+            OutflowKind::Filed { request } if paid.payouts.iter().any(|it| it.0 == request) => amount,
             OutflowKind::Filed { .. } => Money::ZERO,
             OutflowKind::ByHand { .. } | OutflowKind::Reversal => {
                 let part = by_hand.min(amount);
@@ -110,12 +106,7 @@ fn missing_payouts<'a>(paid: &Paid, outflows: &[&'a Outflow]) -> Vec<(&'a Outflo
 }
 
 /// Records the payout of `amount`. Returns `false` if the ledger cannot take it. The order's debits no longer suspend it afterwards.
-async fn pay_out(
-    books: &Books,
-    order: OrderId,
-    outflow: &Outflow,
-    amount: Money,
-) -> Result<bool, Problem> {
+async fn pay_out(books: &Books, order: OrderId, outflow: &Outflow, amount: Money) -> Result<bool, Problem> {
     let (live, clerk) = (&books.context, outflow.clerk);
     let rollbacks = live.backend.restores().len();
     let new_id = |what: &str| books.hash(&format!("{what} {} {rollbacks}", outflow.source));
@@ -147,14 +138,7 @@ async fn pay_out(
         }
         if refunded > beyond_debts {
             let kind = BankNoticeKind::RefundLost;
-            let notice = notices::about(
-                books,
-                kind,
-                order,
-                outflow.source,
-                None,
-                outflow.amount.clone(),
-            );
+            let notice = notices::about(books, kind, order, outflow.source, None, outflow.amount.clone());
             notices::add(books, notice).await?;
         }
         let command = posting::recorded_refund(refund);
@@ -182,12 +166,7 @@ async fn pay_out(
 }
 
 /// Records a reversal. A known one is repeated too, because the orders of exchanges and the buyer's credit can be in the lost shard.
-async fn charge_back(
-    books: &Books,
-    order: OrderId,
-    paid: &Paid,
-    outflow: &Outflow,
-) -> Result<(), Problem> {
+async fn charge_back(books: &Books, order: OrderId, paid: &Paid, outflow: &Outflow) -> Result<(), Problem> {
     let (entry, amount) = (outflow.source, Money(outflow.amount.amount));
     let is_known = paid.reversals.contains(&entry);
     if is_known && books.claim(order)?.content.restored.contains(&entry) {
@@ -199,9 +178,7 @@ async fn charge_back(
             let text = format!("had lost its reversal of {amount}, which is recorded again");
             report(books, order, &text).await
         }
-        Err(problem) if !is_known && problem.code().is_final() => {
-            list_as_debit(books, order, outflow, amount).await
-        }
+        Err(problem) if !is_known && problem.code().is_final() => list_as_debit(books, order, outflow, amount).await,
         result => result,
     }
 }
@@ -209,13 +186,8 @@ async fn charge_back(
 /// Ends the chargebacks whose money a later payment has brought back.
 async fn undo_chargebacks(books: &Books, order: OrderId) -> Result<(), Problem> {
     let (context, claim) = (&books.context, books.claim(order)?.content);
-    let borne = context.read(order.home(), |ledger, _| {
-        posting::charged_back(ledger, order)
-    })?;
-    for (entry, _) in borne
-        .into_iter()
-        .filter(|it| claim.restored.contains(&it.0))
-    {
+    let borne = context.read(order.home(), |ledger, _| posting::charged_back(ledger, order))?;
+    for (entry, _) in borne.into_iter().filter(|it| claim.restored.contains(&it.0)) {
         posting::undo_chargeback(context, order, entry, books.clerk(claim.clerk)).await?;
         let text = "had lost the payment that has undone a reversal, which is booked again";
         report(books, order, text).await?;
@@ -224,12 +196,7 @@ async fn undo_chargebacks(books: &Books, order: OrderId) -> Result<(), Problem> 
 }
 
 /// Lists `amount` of an outflow as a new debit of the order. Until a clerk has decided about it, nothing is paid out for the order.
-async fn list_as_debit(
-    books: &Books,
-    order: OrderId,
-    outflow: &Outflow,
-    amount: Money,
-) -> Result<(), Problem> {
+async fn list_as_debit(books: &Books, order: OrderId, outflow: &Outflow, amount: Money) -> Result<(), Problem> {
     let mut claim = books.claim(order)?;
     let content = Entry {
         is_marked: outflow.kind == OutflowKind::Reversal,

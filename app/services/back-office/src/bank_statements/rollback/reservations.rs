@@ -18,10 +18,7 @@ impl Content for AwaitedTransfer {
 }
 
 /// Runs before a round's steps, while the shards still have the orders that end, and the clock of their copy.
-pub(super) async fn list_lost(
-    context: &Context,
-    steps: &[(ShardId, RepairStep)],
-) -> Result<(), Problem> {
+pub(super) async fn list_lost(context: &Context, steps: &[(ShardId, RepairStep)]) -> Result<(), Problem> {
     for (shard, step) in steps {
         match *step {
             RepairStep::EndOrder { order, .. } => list_ended(context, order).await?,
@@ -65,11 +62,7 @@ async fn list_missing(context: &Context, shard: ShardId) -> Result<(), Problem> 
     Ok(())
 }
 
-fn chosen_since(
-    books: &Books,
-    shard: ShardId,
-    since: Timestamp,
-) -> Result<Vec<(OrderId, AwaitedTransfer)>, Problem> {
+fn chosen_since(books: &Books, shard: ShardId, since: Timestamp) -> Result<Vec<(OrderId, AwaitedTransfer)>, Problem> {
     let mut chosen = Vec::new();
     books.visit(|record: Record<AwaitedTransfer>| {
         let is_late = record.content.chosen_at >= since.0;

@@ -13,9 +13,7 @@ use serde::{Deserialize, Serialize};
 use crate::bank_statements::booking::{Standing, standing};
 use crate::bank_statements::debits::{self, Decided};
 use crate::bank_statements::files::request_id;
-use crate::bank_statements::records::{
-    Books, Content, EURO, Entry, OrderBankState, Record, Stage, Transfer,
-};
+use crate::bank_statements::records::{Books, Content, EURO, Entry, OrderBankState, Record, Stage, Transfer};
 
 #[derive(Default)]
 pub(super) struct Trace {
@@ -122,8 +120,7 @@ fn collect(books: &Books) -> Result<Traces, Problem> {
     })?;
     books.visit(|transfer: Record<Transfer>| {
         let content = &transfer.content;
-        if let Some((order, (_, at))) = transfer.order.zip(content.file).filter(|_| content.is_debt)
-        {
+        if let Some((order, (_, at))) = transfer.order.zip(content.file).filter(|_| content.is_debt) {
             traces.entry(order).or_default().outflows.push(Outflow {
                 source: transfer.id,
                 kind: OutflowKind::Filed {
@@ -172,13 +169,7 @@ fn add_debit(books: &Books, traces: &mut Traces, entry: &Record<Entry>) -> Resul
                 amount,
                 beyond_debts,
                 refund,
-            } => (
-                OutflowKind::ByHand {
-                    beyond_debts,
-                    refund,
-                },
-                amount,
-            ),
+            } => (OutflowKind::ByHand { beyond_debts, refund }, amount),
             Decided::Unrelated => continue,
             Decided::Open => {
                 trace.open_debits.push(entry.clone());

@@ -4,14 +4,10 @@ mod prices;
 
 use std::ops::Range;
 
-use api_types::event_settlement::{
-    EventSettlement, SettlementMethod, SettlementMethodKind as Kind,
-};
+use api_types::event_settlement::{EventSettlement, SettlementMethod, SettlementMethodKind as Kind};
 use catalogue::text;
 use locale::Language;
-use locale::format::{
-    LocalTime, amount, decimals, fill, list, number, percent, price, signed_price,
-};
+use locale::format::{LocalTime, amount, decimals, fill, list, number, percent, price, signed_price};
 use spreadsheets::Cell;
 
 use crate::texts::SettlementTexts;
@@ -88,10 +84,7 @@ impl Sheet {
         let facts = facts.into_iter().flatten().filter(|it| !it.is_empty());
         Self {
             title: t.title,
-            subject: (
-                view.name.clone(),
-                facts.map(|it| format!(", {it}")).collect(),
-            ),
+            subject: (view.name.clone(), facts.map(|it| format!(", {it}")).collect()),
             source: fill(t.source, &[&view.seller, &time(&view.at)]),
             prices: writer.prices(),
             days: (!view.days.is_empty()).then(|| writer.days()),
@@ -125,11 +118,7 @@ fn with_decimals(language: Language, signed: i64, currency: &str) -> String {
     if !size.is_multiple_of(unit) {
         return text;
     }
-    text.replacen(
-        &number(language, size / unit),
-        &amount(language, size, currency),
-        1,
-    )
+    text.replacen(&number(language, size / unit), &amount(language, size, currency), 1)
 }
 
 struct Writer<'a> {
@@ -154,20 +143,14 @@ impl Writer<'_> {
     /// Sales, refunds and chargebacks of all methods.
     fn money(&self) -> [i64; 3] {
         let sum = |of: fn(&SettlementMethod) -> i64| self.view.methods.iter().map(of).sum();
-        [
-            sum(|it| it.sales),
-            sum(|it| it.refunds),
-            sum(|it| it.chargebacks),
-        ]
+        [sum(|it| it.sales), sum(|it| it.refunds), sum(|it| it.chargebacks)]
     }
 
     fn methods(&self) -> Table {
         let t = self.t;
         let row = |name: &str, amounts: [i64; 3], is_sum| {
             let amounts = amounts.into_iter().chain([amounts.iter().sum()]);
-            let cells = [Cell::from(name)]
-                .into_iter()
-                .chain(amounts.map(|it| self.amount(it)));
+            let cells = [Cell::from(name)].into_iter().chain(amounts.map(|it| self.amount(it)));
             Row::of(cells.collect(), is_sum)
         };
         let rows = self.view.methods.iter().map(|it| {
@@ -189,9 +172,7 @@ impl Writer<'_> {
                 .map(str::to_owned)
                 .into(),
             word_columns: 1,
-            rows: rows
-                .chain([row(t.all_methods, self.money(), true)])
-                .collect(),
+            rows: rows.chain([row(t.all_methods, self.money(), true)]).collect(),
             notes: vec![t.without_charges.to_owned()],
             ..Table::default()
         }
@@ -201,18 +182,13 @@ impl Writer<'_> {
         let (t, view, total) = (self.t, self.view, self.view.total);
         let [sales, refunds, chargebacks] = self.money();
         let row = |name: &str, detail: String, amount, is_sum| {
-            Row::of(
-                vec![name.into(), detail.into(), self.amount(amount)],
-                is_sum,
-            )
+            Row::of(vec![name.into(), detail.into(), self.amount(amount)], is_sum)
         };
         let tickets = |count| fill(t.tickets, &[&self.count(count)]);
         let mut rows = vec![
             row(
                 t.sales,
-                tickets(
-                    view.admissions.sold + view.refunded_tickets + view.void_chargeback_tickets,
-                ),
+                tickets(view.admissions.sold + view.refunded_tickets + view.void_chargeback_tickets),
                 sales,
                 false,
             ),
@@ -227,10 +203,7 @@ impl Writer<'_> {
             let detail = fill(t.fee_per_ticket, &[&list(&Vec::from_iter(fees))]);
             rows.push(row(t.fees, detail, -total.fees, false));
         }
-        let rates = view
-            .tax_rates
-            .iter()
-            .map(|it| percent(self.language, (*it).into()));
+        let rates = view.tax_rates.iter().map(|it| percent(self.language, (*it).into()));
         let rates = Some(Vec::from_iter(rates)).filter(|it| !it.is_empty());
         let detail = rates.map(|it| fill(t.tax_rates, &[&list(&it)]));
         rows.push(row(t.tax, detail.unwrap_or_default(), -total.tax, false));
@@ -240,12 +213,7 @@ impl Writer<'_> {
             let detail = format!("{orders}, {}", tickets(view.chargeback_tickets));
             rows.push(row(t.chargebacks, detail, chargebacks, false));
             if view.frozen_credit != 0 {
-                rows.push(row(
-                    t.frozen_credit,
-                    String::new(),
-                    view.frozen_credit,
-                    false,
-                ));
+                rows.push(row(t.frozen_credit, String::new(), view.frozen_credit, false));
             }
             rows.push(row(
                 t.net_after_chargebacks,

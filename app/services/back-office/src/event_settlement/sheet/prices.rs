@@ -2,9 +2,7 @@
 
 use std::cmp::Reverse;
 
-use api_types::event_settlement::{
-    SettlementAmounts, SettlementGroup, SettlementPlaces, SettlementRow,
-};
+use api_types::event_settlement::{SettlementAmounts, SettlementGroup, SettlementPlaces, SettlementRow};
 use locale::format::fill;
 use spreadsheets::Cell;
 
@@ -84,19 +82,11 @@ impl Writer<'_> {
         head.extend((!view.fees_per_ticket.is_empty()).then_some(t.fees));
         head.extend([t.tax, t.net]);
 
-        let mut rows = Vec::from_iter(
-            view.groups
-                .iter()
-                .flat_map(|it| self.group(&holds, it, false)),
-        );
+        let mut rows = Vec::from_iter(view.groups.iter().flat_map(|it| self.group(&holds, it, false)));
         let admissions = || view.groups.iter().flat_map(|group| &group.rows);
         let scanned = admissions().map(|it| it.scanned).sum();
         let all = Line {
-            name: if view.is_tour {
-                t.all_nights
-            } else {
-                t.all_prices
-            },
+            name: if view.is_tour { t.all_nights } else { t.all_prices },
             places: Some(&view.admissions),
             complimentary: Some(view.admissions.complimentary),
             sold: Some(view.admissions.sold),
@@ -106,11 +96,7 @@ impl Writer<'_> {
         };
         rows.push(Row::of(self.cells(&holds, all), true));
         let of_admissions = rows.len();
-        rows.extend(
-            view.extras
-                .iter()
-                .flat_map(|it| self.group(&holds, it, true)),
-        );
+        rows.extend(view.extras.iter().flat_map(|it| self.group(&holds, it, true)));
         let money = |name, amounts, is_sum| {
             let line = Line {
                 name,
@@ -221,17 +207,13 @@ impl Writer<'_> {
     pub(super) fn days(&self) -> Table {
         let (t, days) = (self.t, &self.view.days);
         let has_holds = days.iter().any(|day| !day.places.holds.is_empty());
-        let head = [t.day, t.capacity]
-            .into_iter()
-            .chain(has_holds.then_some(t.holds));
+        let head = [t.day, t.capacity].into_iter().chain(has_holds.then_some(t.holds));
         let rows = days.iter().map(|day| {
             let places = &day.places;
             let holds = has_holds.then(|| places.holds.iter().map(|it| it.seats).sum());
             let counts = [places.capacity].into_iter().chain(holds);
             let counts = counts.chain([places.complimentary, places.sold, places.unsold]);
-            let cells = [Cell::from(&*day.name)]
-                .into_iter()
-                .chain(counts.map(whole));
+            let cells = [Cell::from(&*day.name)].into_iter().chain(counts.map(whole));
             Row::of(cells.collect(), false)
         });
         Table {

@@ -30,16 +30,10 @@ pub(in crate::events) fn read(days: &[Day]) -> Result<Vec<catalogue::Day>, Probl
             return Err(Problem::invalid(field("name"), FieldCause::NameTaken));
         }
         if day.ends_at <= day.starts_at {
-            return Err(Problem::invalid(
-                field("ends_at"),
-                FieldCause::DayEndsBeforeStart,
-            ));
+            return Err(Problem::invalid(field("ends_at"), FieldCause::DayEndsBeforeStart));
         }
         if valid.last().is_some_and(|it| day.starts_at < it.ends_at) {
-            return Err(Problem::invalid(
-                field("starts_at"),
-                FieldCause::DaysOverlap,
-            ));
+            return Err(Problem::invalid(field("starts_at"), FieldCause::DaysOverlap));
         }
         valid.push(day);
     }

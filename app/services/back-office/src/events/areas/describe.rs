@@ -10,9 +10,7 @@ use catalogue::{AreaDetails, EventDetails, Tier};
 use charts::Hall;
 use ledger::SectionNo;
 use ledger::events::{self, Layout, SectionPlan};
-use ledger::limits::{
-    AREAS_PER_EVENT_MAX, DAYS_PER_EVENT_MAX, SEATS_PER_LEG_MAX, SECTIONS_PER_EVENT_MAX,
-};
+use ledger::limits::{AREAS_PER_EVENT_MAX, DAYS_PER_EVENT_MAX, SEATS_PER_LEG_MAX, SECTIONS_PER_EVENT_MAX};
 
 use super::{days, read_capacity, read_name, read_time};
 use crate::events::request::SECTION_NAME_CHARS_MAX;
@@ -34,10 +32,7 @@ pub(in crate::events) struct AreaChange<'a> {
 
 /// # Errors
 /// The first field that is not valid.
-pub(in crate::events) fn describe(
-    change: &AreaChange<'_>,
-    details: &mut EventDetails,
-) -> Result<(), Problem> {
+pub(in crate::events) fn describe(change: &AreaChange<'_>, details: &mut EventDetails) -> Result<(), Problem> {
     if let Some(requested) = change.days {
         days::replace(details, days::read(requested)?);
     }
@@ -65,38 +60,21 @@ pub(in crate::events) fn describe(
 /// The area without its tiers.
 fn read_terms(path: &str, area: &Area, details: &EventDetails) -> Result<AreaDetails, Problem> {
     let field = |name: &str| format!("{path}.{name}");
-    let time = |name: &str, time: &Option<String>| {
-        time.as_deref()
-            .map(|it| read_time(field(name), it))
-            .transpose()
-    };
-    let (opens_at, ends_at) = (
-        time("opens_at", &area.opens_at)?,
-        time("ends_at", &area.ends_at)?,
-    );
+    let time = |name: &str, time: &Option<String>| time.as_deref().map(|it| read_time(field(name), it)).transpose();
+    let (opens_at, ends_at) = (time("opens_at", &area.opens_at)?, time("ends_at", &area.ends_at)?);
     if ends_at.is_some_and(|end| Some(end) <= opens_at) {
-        return Err(Problem::invalid(
-            field("ends_at"),
-            FieldCause::SaleEndsBeforeOpening,
-        ));
+        return Err(Problem::invalid(field("ends_at"), FieldCause::SaleEndsBeforeOpening));
     }
     at_most(&field("days"), area.days.len(), DAYS_PER_EVENT_MAX)?;
     let is_day = |name: &str| details.days.iter().any(|day| day.name == name.trim());
     if let Some(name) = area.days.iter().find(|name| !is_day(name)) {
         let name = name.chars().take(64).collect();
-        return Err(Problem::invalid(
-            field("days"),
-            FieldCause::DayUnknown { name },
-        ));
+        return Err(Problem::invalid(field("days"), FieldCause::DayUnknown { name }));
     }
     let days = details.days.iter().map(|day| day.name.clone());
     check_kind(path, area)?;
-    let description = area
-        .description
-        .as_deref()
-        .filter(|it| !it.trim().is_empty());
-    let description =
-        description.map_or(Some(String::new()), |it| lines(it, DESCRIPTION_CHARS_MAX));
+    let description = area.description.as_deref().filter(|it| !it.trim().is_empty());
+    let description = description.map_or(Some(String::new()), |it| lines(it, DESCRIPTION_CHARS_MAX));
     let too_long = FieldCause::TextInvalid {
         max: DESCRIPTION_CHARS_MAX,
     };
@@ -118,16 +96,12 @@ fn read_terms(path: &str, area: &Area, details: &EventDetails) -> Result<AreaDet
         opens_at,
         ends_at,
         capacity: read_capacity(field("capacity"), area.capacity)?,
-        days: days
-            .filter(|day| area.days.iter().any(|it| it.trim() == day))
-            .collect(),
+        days: days.filter(|day| area.days.iter().any(|it| it.trim() == day)).collect(),
         tiers: Vec::new(),
         retired_tiers: Vec::new(),
         needs_ticket: area.needs_ticket,
         order_max: area.max_per_order,
-        tax_rate: tax_rate
-            .map(|it| read_tax_rate(it, &field("tax_rate")))
-            .transpose()?,
+        tax_rate: tax_rate.map(|it| read_tax_rate(it, &field("tax_rate"))).transpose()?,
     })
 }
 
@@ -136,28 +110,16 @@ fn check_kind(path: &str, area: &Area) -> Result<(), Problem> {
     let (is_extra, is_donation) = (area.is_extra(), area.kind == AreaKind::Donation);
     let has_types = area.tiers.iter().any(|tier| !tier.type_prices.is_empty());
     let misplaced = [
-        (
-            "needs_ticket",
-            area.needs_ticket && area.kind != AreaKind::Extra,
-        ),
+        ("needs_ticket", area.needs_ticket && area.kind != AreaKind::Extra),
         ("max_per_order", area.max_per_order.is_some() && !is_extra),
         ("days", is_donation && !area.days.is_empty()),
-        (
-            "tiers",
-            is_extra && has_types || is_donation && area.tiers.len() > 1,
-        ),
+        ("tiers", is_extra && has_types || is_donation && area.tiers.len() > 1),
     ];
     if let Some((name, _)) = misplaced.into_iter().find(|(_, it)| *it) {
-        return Err(Problem::invalid(
-            format!("{path}.{name}"),
-            FieldCause::NotForThisKind,
-        ));
+        return Err(Problem::invalid(format!("{path}.{name}"), FieldCause::NotForThisKind));
     }
     let (min, max) = (1, SEATS_PER_LEG_MAX as u64);
-    if area
-        .max_per_order
-        .is_none_or(|it| (min..=max).contains(&it.into()))
-    {
+    if area.max_per_order.is_none_or(|it| (min..=max).contains(&it.into())) {
         Ok(())
     } else {
         Err(Problem::invalid(
@@ -202,10 +164,7 @@ fn known_area(
     if kind == area.kind {
         Ok(tiers)
     } else {
-        Err(Problem::invalid(
-            format!("{path}.kind"),
-            FieldCause::CannotChange,
-        ))
+        Err(Problem::invalid(format!("{path}.kind"), FieldCause::CannotChange))
     }
 }
 
@@ -225,10 +184,7 @@ fn read_tiers(path: &str, tiers: &[PriceTier], area: &AreaDetails) -> Result<Vec
             None if tiers.len() == 1 => String::new(),
             name => read_name(field("name"), name.unwrap_or_default(), TIER_NAME_CHARS_MAX)?,
         };
-        let (min, max) = (
-            u64::from(area.kind == events::AreaKind::Donation),
-            PRICE_MAX,
-        );
+        let (min, max) = (u64::from(area.kind == events::AreaKind::Donation), PRICE_MAX);
         let mut prices = tier.type_prices.values().map(|it| it.0).chain([tier.price]);
         let until = tier
             .until
@@ -236,12 +192,7 @@ fn read_tiers(path: &str, tiers: &[PriceTier], area: &AreaDetails) -> Result<Vec
             .map(|it| read_time(field("until"), it))
             .transpose()?;
         let quantity = read_capacity(field("quantity"), tier.quantity)?;
-        let earlier = valid
-            .iter()
-            .map(|it| it.until)
-            .chain([area.opens_at])
-            .max()
-            .flatten();
+        let earlier = valid.iter().map(|it| it.until).chain([area.opens_at]).max().flatten();
         let is_last = at + 1 == tiers.len();
         let fault = if prices.any(|it| !(min..=max).contains(&it)) {
             Some(("price", FieldCause::OutOfRange { min, max }))
@@ -278,21 +229,14 @@ fn read_tiers(path: &str, tiers: &[PriceTier], area: &AreaDetails) -> Result<Vec
 fn is_cheaper(tier: &PriceTier, earlier: &PriceTier) -> bool {
     let mut types = tier.type_prices.iter();
     tier.price < earlier.price
-        || types.any(|(name, price)| {
-            earlier
-                .type_prices
-                .get(name)
-                .is_some_and(|it| price.0 < it.0)
-        })
+        || types.any(|(name, price)| earlier.type_prices.get(name).is_some_and(|it| price.0 < it.0))
 }
 
 /// Gives each tier the section of the `known` one with its name, or a new one. The first tier can gain or lose its name.
 fn assign_sections(area: &mut AreaDetails, mut known: Vec<Tier>, count: &mut usize) {
     for (at, tier) in area.tiers.iter_mut().enumerate() {
         let named = known.iter().position(|it| it.name == tier.name);
-        let unnamed = known
-            .iter()
-            .position(|it| it.name.is_empty() || tier.name.is_empty());
+        let unnamed = known.iter().position(|it| it.name.is_empty() || tier.name.is_empty());
         tier.section = match named.or(unnamed.filter(|_| at == 0)) {
             Some(found) => known.remove(found).section,
             None => SectionNo(std::mem::replace(count, *count + 1) as u16),
@@ -313,10 +257,7 @@ fn set_ticket_types(
         let mut names = requested.type_prices.keys();
         if names.any(|name| !further.iter().any(|it| it.name == *name)) {
             let detail = "names of the event's ticket types after the first one";
-            return Err(Problem::field(
-                format!("{path}.tiers[{at}].type_prices"),
-                detail,
-            ));
+            return Err(Problem::field(format!("{path}.tiers[{at}].type_prices"), detail));
         }
         for kind in further.iter_mut() {
             kind.set_sold_in(tier.section, requested.type_prices.contains_key(&kind.name));
@@ -326,20 +267,13 @@ fn set_ticket_types(
 }
 
 /// Checks what also depends on the areas that the request leaves as they are.
-fn check_whole(
-    change: &AreaChange<'_>,
-    details: &EventDetails,
-    count: usize,
-) -> Result<(), Problem> {
+fn check_whole(change: &AreaChange<'_>, details: &EventDetails, count: usize) -> Result<(), Problem> {
     let tiers = details.areas.iter().flat_map(AreaDetails::sections).count();
     if tiers > AREAS_PER_EVENT_MAX || count > SECTIONS_PER_EVENT_MAX {
-        let detail =
-            format!("at most {AREAS_PER_EVENT_MAX} tiers in all areas, including removed ones");
+        let detail = format!("at most {AREAS_PER_EVENT_MAX} tiers in all areas, including removed ones");
         return Err(Problem::field("areas", detail));
     }
-    let names = details
-        .section_names(change.names, count)
-        .unwrap_or_default();
+    let names = details.section_names(change.names, count).unwrap_or_default();
     if names.iter().collect::<BTreeSet<_>>().len() != count {
         return Err(Problem::invalid("areas", FieldCause::NameTaken));
     }
@@ -347,31 +281,18 @@ fn check_whole(
         let is_day = |name: &&String| details.days.iter().any(|day| day.name == **name);
         if let Some(name) = area.days.iter().find(|name| !is_day(name)) {
             let (name, area) = (name.clone(), area.name.clone());
-            return Err(Problem::invalid(
-                "days",
-                FieldCause::DayInUse { name, area },
-            ));
+            return Err(Problem::invalid("days", FieldCause::DayInUse { name, area }));
         }
         let has_limit = details.days_of_area(area).any(|day| day.capacity.is_some());
         if !(area.is_extra() || area.capacity.is_some() || has_limit) {
-            let at = change
-                .areas
-                .iter()
-                .position(|it| it.name.trim() == area.name);
+            let at = change.areas.iter().position(|it| it.name.trim() == area.name);
             let field = at.map_or("days".to_owned(), |at| format!("areas[{at}].capacity"));
             let area = area.name.clone();
-            return Err(Problem::invalid(
-                field,
-                FieldCause::CapacityMissing { area },
-            ));
+            return Err(Problem::invalid(field, FieldCause::CapacityMissing { area }));
         }
     }
     for (at, question) in details.questions.iter().enumerate() {
-        if question
-            .areas
-            .iter()
-            .any(|name| details.area_named(name).is_none())
-        {
+        if question.areas.iter().any(|name| details.area_named(name).is_none()) {
             let field = format!("about.questions[{at}].areas");
             return Err(Problem::field(field, "names of areas of the event"));
         }

@@ -29,7 +29,8 @@ pub(crate) fn plan_sections(
     let mut shards = on_days.filter_map(|area| shard_of(area, sections));
     let shard = shards.next().unwrap_or(first_shard);
     if shards.any(|other| other != shard) {
-        let detail = "these standing sections are in different shards, and cannot share a capacity; add new areas instead";
+        let detail =
+            "these standing sections are in different shards, and cannot share a capacity; add new areas instead";
         return Err(Problem::field("areas", detail));
     }
     while let Some(area) = details.area_of(SectionNo(sections.len() as u16)) {
@@ -65,31 +66,19 @@ fn day_pools(details: &EventDetails, area: &AreaDetails) -> impl Iterator<Item =
 }
 
 /// A ticket type that is not sold in a tier has the ordinary price there.
-fn set_prices(
-    requested: &Area,
-    area: &AreaDetails,
-    details: &EventDetails,
-    sections: &mut [SectionPlan],
-) {
+fn set_prices(requested: &Area, area: &AreaDetails, details: &EventDetails, sections: &mut [SectionPlan]) {
     for (requested, tier) in requested.tiers.iter().zip(&area.tiers) {
         if let Some(section) = sections.get_mut(usize::from(tier.section.0)) {
             let further = details.ticket_types.iter().skip(1);
             let prices = further.map(|it| requested.type_prices.get(&it.name));
             section.price = Money(requested.price);
-            section.type_prices = prices
-                .map(|it| Money(it.map_or(requested.price, |it| it.0)))
-                .collect();
+            section.type_prices = prices.map(|it| Money(it.map_or(requested.price, |it| it.0))).collect();
         }
     }
 }
 
 /// An area that shares any capacity also has a pool of its own with this `number`, to which the share of a sale phase applies.
-fn set_terms(
-    details: &EventDetails,
-    area: &AreaDetails,
-    number: u16,
-    sections: &mut [SectionPlan],
-) {
+fn set_terms(details: &EventDetails, area: &AreaDetails, number: u16, sections: &mut [SectionPlan]) {
     let mut pools: Vec<CapacityPool> = day_pools(details, area).collect();
     let of_days = pools.iter().map(|pool| pool.capacity).min();
     let imported = details.imported_of_area(area);
@@ -116,23 +105,13 @@ fn set_terms(
     }
 }
 
-fn terms(
-    details: &EventDetails,
-    area: &AreaDetails,
-    pools: Vec<CapacityPool>,
-    is_added: bool,
-) -> events::Area {
+fn terms(details: &EventDetails, area: &AreaDetails, pools: Vec<CapacityPool>, is_added: bool) -> events::Area {
     let last_day = details.days_of_area(area).last().map(|day| day.ends_at);
     events::Area {
         kind: area.kind,
         audience: area.audience,
         opens_at: area.opens_at.unwrap_or_default(),
-        ends_at: area
-            .ends_at
-            .into_iter()
-            .chain(last_day)
-            .min()
-            .unwrap_or(NEVER),
+        ends_at: area.ends_at.into_iter().chain(last_day).min().unwrap_or(NEVER),
         is_added,
         pools,
     }

@@ -31,14 +31,9 @@ pub(in crate::events) fn check_taken(
         })?;
     }
     let taken = |section: SectionNo| by_section.get(usize::from(section.0)).copied().unwrap_or(0);
-    let of_area = |area: &AreaDetails| {
-        area.sections().map(taken).sum::<u32>() + before.imported_of_area(area)
-    };
+    let of_area = |area: &AreaDetails| area.sections().map(taken).sum::<u32>() + before.imported_of_area(area);
     let check = |field: String, capacity: Option<u32>, sold: u32| match capacity {
-        Some(capacity) if capacity < sold => Err(Problem::invalid(
-            field,
-            FieldCause::CapacityBelowSold { sold },
-        )),
+        Some(capacity) if capacity < sold => Err(Problem::invalid(field, FieldCause::CapacityBelowSold { sold })),
         _ => Ok(()),
     };
     for (at, requested) in requested.iter().enumerate() {
@@ -47,11 +42,7 @@ pub(in crate::events) fn check_taken(
             continue;
         };
         if known.is_none_or(|it| it.capacity != area.capacity) {
-            check(
-                format!("areas[{at}].capacity"),
-                area.capacity,
-                of_area(area),
-            )?;
+            check(format!("areas[{at}].capacity"), area.capacity, of_area(area))?;
         }
         for (number, tier) in area.tiers.iter().enumerate() {
             if !known.is_some_and(|it| it.tiers.contains(tier)) {
@@ -71,10 +62,7 @@ pub(in crate::events) fn check_taken(
             }
         };
         if known.is_some_and(|it| !it.days.is_empty() && !keeps_days(it)) && of_area(area) > 0 {
-            return Err(Problem::invalid(
-                format!("areas[{at}].days"),
-                FieldCause::DaysSold,
-            ));
+            return Err(Problem::invalid(format!("areas[{at}].days"), FieldCause::DaysSold));
         }
     }
     for (at, day) in after.days.iter().enumerate() {

@@ -11,11 +11,7 @@ use super::NumberedClosings;
 use super::view::closing_view;
 use crate::lists::money::whole;
 
-pub(super) fn write(
-    context: &Context,
-    closings: &NumberedClosings,
-    kind: Kind,
-) -> Result<Vec<u8>, Problem> {
+pub(super) fn write(context: &Context, closings: &NumberedClosings, kind: Kind) -> Result<Vec<u8>, Problem> {
     let lines = closings.iter().flat_map(|(number, closing)| {
         let view = closing_view(context, *number, closing);
         let lines = view.sums.iter().map(|sum| line(&view, sum));

@@ -94,9 +94,7 @@ pub async fn close(
     key: RequestKey,
     request: ClosingRequest,
 ) -> Result<ClosingView, Problem> {
-    let house = context
-        .rights(&caller)
-        .house_of_member(chosen, Task::Counter)?;
+    let house = context.rights(&caller).house_of_member(chosen, Task::Counter)?;
     let mut content = validate(&request)?;
     catch_up_with_tills(context).await?;
     let known = context.backend.closings(house);

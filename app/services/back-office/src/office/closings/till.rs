@@ -47,9 +47,7 @@ pub async fn all_of(
     }
     if by_currency.is_empty() {
         let own = context.any_events(is_own);
-        let last = own
-            .iter()
-            .max_by_key(|event| (event.created_at(), event.id()));
+        let last = own.iter().max_by_key(|event| (event.created_at(), event.id()));
         let name = |event: &AnyEvent| event.currency().into_iter().map(char::from).collect();
         let usual = last.map_or(CURRENCY.to_owned(), name);
         by_currency.insert(usual, BTreeMap::new());
@@ -58,9 +56,7 @@ pub async fn all_of(
         let mut till = Till::empty(currency, clerk, known);
         let closed = known.iter().map(|(_, closing)| &**closing);
         let closed = closed.filter(|closing| till.is_of(clerk, closing));
-        let closed: Vec<ClosedSum> = closed
-            .flat_map(|closing| closing.sums.iter().copied())
-            .collect();
+        let closed: Vec<ClosedSum> = closed.flat_map(|closing| closing.sums.iter().copied()).collect();
         till.sums = recorded;
         for (way, sum) in &mut till.sums {
             let closed = closed.iter().filter(|closed| closed.way == number(*way));

@@ -24,9 +24,7 @@ pub fn closing_view(context: &Context, number: u32, closing: &Closing) -> Closin
         till: content.till,
         currency: closing.currency.clone(),
         opening: closing.opening.0,
-        sums: sums
-            .filter_map(|sum| closing_sum(sum, closing.opening))
-            .collect(),
+        sums: sums.filter_map(|sum| closing_sum(sum, closing.opening)).collect(),
         remark: content.remark,
     }
 }
@@ -47,8 +45,6 @@ pub(crate) fn closing_sum(sum: &ClosedSum, opening: Money) -> Option<ClosingSum>
         payments: sum.payments,
         expected,
         counted: sum.counted.map(|counted| counted.0),
-        difference: sum
-            .counted
-            .map(|counted| whole(counted.0).saturating_sub(expected)),
+        difference: sum.counted.map(|counted| whole(counted.0).saturating_sub(expected)),
     })
 }

@@ -11,12 +11,7 @@ use sale::orders::contact::{Contact, contact};
 
 use super::entry::Entries;
 
-pub fn add(
-    context: &Context,
-    record: &EventRecord,
-    order: &Order,
-    entries: &mut Entries,
-) -> Result<(), Problem> {
+pub fn add(context: &Context, record: &EventRecord, order: &Order, entries: &mut Entries) -> Result<(), Problem> {
     for link in order.exchanges() {
         let carried = context.read(order.id.home(), |ledger, _| {
             let postings = ledger.postings(order);

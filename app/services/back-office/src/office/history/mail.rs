@@ -21,8 +21,8 @@ pub fn add(context: &Context, record: &EventRecord, order: &Order, entries: &mut
         "paid" | "mail_asked" => Some(MailReason::Tickets),
         "moved" | "type_changed" => Some(MailReason::Move),
         "event_changed" if details.earlier_facts.is_empty() => Some(MailReason::Change),
-        "refunded" | "refund_pending" | "refund_failed" | "refund_owed" | "credited"
-        | "payment_failed" | "exchanged_to" => Some(MailReason::Refund),
+        "refunded" | "refund_pending" | "refund_failed" | "refund_owed" | "credited" | "payment_failed"
+        | "exchanged_to" => Some(MailReason::Refund),
         _ => None,
     });
     let first = if order.was_paid() {

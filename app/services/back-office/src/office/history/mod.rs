@@ -43,19 +43,13 @@ use super::booking::latest_debts;
 use super::order_file::mail_to_view;
 use entry::Entries;
 
-fn passed_on(
-    context: &Context,
-    order: &Order,
-    with_names: bool,
-) -> Result<Vec<PassedOnTicket>, Problem> {
+fn passed_on(context: &Context, order: &Order, with_names: bool) -> Result<Vec<PassedOnTicket>, Problem> {
     if order.phase() != OrderPhase::Paid {
         return Ok(Vec::new());
     }
     let mut passed_on = Vec::new();
     for ticket in order.tickets() {
-        let own = context.read(ticket.shard(), |ledger, _| {
-            ledger.tickets().ownership(ticket)
-        })?;
+        let own = context.read(ticket.shard(), |ledger, _| ledger.tickets().ownership(ticket))?;
         if let Some(holder) = own.holder.filter(|holder| *holder != order.buyer) {
             let known = order_contact(context, holder, order.id).filter(|_| with_names);
             passed_on.push(PassedOnTicket {
@@ -68,11 +62,7 @@ fn passed_on(
 }
 
 /// The amounts that a clerk has to pay out, and can refund.
-fn open_money(
-    ledger: &Ledger,
-    record: &EventRecord,
-    id: OrderId,
-) -> Option<(Vec<RefundPart>, RefundLimitsView)> {
+fn open_money(ledger: &Ledger, record: &EventRecord, id: OrderId) -> Option<(Vec<RefundPart>, RefundLimitsView)> {
     let order = ledger.order(id).filter(|order| order.was_paid())?;
     let limits = ledger.refund_limits(order);
     let limits = RefundLimitsView {

@@ -28,11 +28,7 @@ fn opened_at(order: &Order) -> Timestamp {
 pub fn opened(order: &Order, log: &Log, entries: &mut Entries) {
     let at = log.first_reserved_at().unwrap_or_else(|| opened_at(order));
     entries.add(at, "reserved", |entry| {
-        let method = if order.is_by_office() {
-            "office"
-        } else {
-            "online"
-        };
+        let method = if order.is_by_office() { "office" } else { "online" };
         entry.method = Some(method.into());
         entry.by = log.reserved_by();
     });
@@ -78,11 +74,7 @@ pub fn paid(
         });
     }
     for (number, at, is_correction) in numbers(places, order) {
-        let kind = if !is_correction {
-            "receipt"
-        } else {
-            "correction"
-        };
+        let kind = if !is_correction { "receipt" } else { "correction" };
         // Only the second is known, and the document follows the payment or the refund.
         entries.add(at.plus_ms(999), kind, |entry| entry.number = Some(number));
     }
@@ -148,9 +140,7 @@ fn describe(context: &Context, record: &EventRecord, posting: &Posting, entry: &
     // Only the requests of clerks have ids. Other postings can name a customer.
     let is_by_clerk = posting.till().is_some() || posting.request != 0;
     let clerk = posting.by.filter(|_| is_by_clerk);
-    entry.by = clerk
-        .and_then(|clerk| contact(context, clerk))
-        .map(Contact::called);
+    entry.by = clerk.and_then(|clerk| contact(context, clerk)).map(Contact::called);
 }
 
 /// Payments that have moved no money, and refunds that are not complete.

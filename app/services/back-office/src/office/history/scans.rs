@@ -11,12 +11,7 @@ use ledger::scan::{Movement, RecordedScan};
 
 use super::entry::Entries;
 
-pub fn add(
-    context: &Context,
-    places: &Places<'_>,
-    order: &Order,
-    entries: &mut Entries,
-) -> Result<(), Problem> {
+pub fn add(context: &Context, places: &Places<'_>, order: &Order, entries: &mut Entries) -> Result<(), Problem> {
     let (mut doors, terms) = (DoorNames::default(), Terms::of(places.record()));
     for leg in order.held_legs() {
         let tickets = order.leg_tickets(leg.leg.into());
@@ -26,9 +21,7 @@ pub fn add(
         let scans: Vec<Vec<RecordedScan>> = context.read(shard, |ledger, _| {
             doors.add(shard, ledger, order.event);
             let known = ledger.tickets();
-            let scans = tickets
-                .iter()
-                .map(|id| known.get(*id).map(|found| known.scans(&found)));
+            let scans = tickets.iter().map(|id| known.get(*id).map(|found| known.scans(&found)));
             scans.map(Option::unwrap_or_default).collect()
         })?;
         for (ordinal, scans) in scans.into_iter().enumerate() {

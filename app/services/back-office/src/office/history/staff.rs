@@ -70,11 +70,8 @@ async fn with_replaced(context: &Context, mut order: OrderId) -> Vec<AuditRecord
     for _ in 0..=REPLACED_MAX {
         let records = audit::audit_records(context, order.0, None).await;
         let into = format!(" into {}", text::id(order.0));
-        let mut changes = records
-            .iter()
-            .filter(|it| it.entry.action == "reservation.change");
-        let earlier =
-            changes.find_map(|it| text::parse_order(it.entry.about.strip_suffix(into.as_str())?));
+        let mut changes = records.iter().filter(|it| it.entry.action == "reservation.change");
+        let earlier = changes.find_map(|it| text::parse_order(it.entry.about.strip_suffix(into.as_str())?));
         all.extend(records);
         let Some(earlier) = earlier else { break };
         order = earlier;
@@ -126,9 +123,7 @@ pub async fn event_changes(context: &Context, order: &Order, entries: &mut Entri
         return;
     }
     let records = audit::audit_records(context, order.event.0, Some("event.change")).await;
-    let changes = records
-        .iter()
-        .filter(|record| record.at > order.ordered_at());
+    let changes = records.iter().filter(|record| record.at > order.ordered_at());
     for change in changes {
         let by = name(context, &change.entry.actor);
         entries.add(change.at, "event_changed", |entry| entry.by = by);

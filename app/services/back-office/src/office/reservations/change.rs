@@ -105,9 +105,7 @@ fn new_deadline(
 ) -> Result<Timestamp, Problem> {
     let present = order.until.min(deadline::latest(record, now));
     let until = wanted.until.as_deref();
-    let until = until.map_or(Ok(present), |until| {
-        deadline::read_until(until, record, now)
-    })?;
+    let until = until.map_or(Ok(present), |until| deadline::read_until(until, record, now))?;
     if until.plus_ms(HOLD_EXTENSION_MS_MAX) < present {
         return Err(Problem::field("until", "not before the present deadline"));
     }
@@ -120,14 +118,10 @@ async fn extend(request: &Request<'_>, before: &Order, until: Timestamp) -> Resu
     }
     let (context, order) = (request.context, before.id);
     let about = format!("{} until {}", text::id(order.0), text::time(until));
-    request
-        .record("reservation.extend", order, about, None)
-        .await?;
+    request.record("reservation.extend", order, about, None).await?;
     let outcome = find::decide(context, order, Command::ExtendOrder { order, until }).await?;
     outcome.map_err(rejections::problem)?;
-    let extended = find::current(context, order)
-        .await
-        .map_err(find::unfinished)?;
+    let extended = find::current(context, order).await.map_err(find::unfinished)?;
     extended.ok_or_else(unknown_order)
 }
 
@@ -144,14 +138,9 @@ async fn complete(opening: &Opening<'_>, order: &Order, is_repeated: bool) -> Re
     let about = format!("{} into {}", text::id(earlier.0), text::id(order.id.0));
     let recorded = async {
         opening.copy_file(order.id, true).await?;
-        request
-            .context
-            .forget_orders(opening.buyer, vec![earlier])
-            .await;
+        request.context.forget_orders(opening.buyer, vec![earlier]).await;
         request.record_sale(order).await?;
-        request
-            .record("reservation.change", order.id, about, None)
-            .await
+        request.record("reservation.change", order.id, about, None).await
     };
     recorded.await.map_err(find::unfinished)
 }

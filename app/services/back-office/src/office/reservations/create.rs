@@ -32,19 +32,10 @@ pub async fn create(
 ) -> Result<ReservationView, Problem> {
     let record = event_to_reserve(context, &caller, event)?;
     // This is known before the customer is stored.
-    if wanted
-        .tickets
-        .iter()
-        .any(|it| it.complimentary && it.count > 0)
-    {
+    if wanted.tickets.iter().any(|it| it.complimentary && it.count > 0) {
         context.require(&caller, Task::Orders, &record)?;
     }
-    let customer = Customer::read(
-        context,
-        Some(&wanted.name),
-        wanted.email.as_deref(),
-        wanted.language,
-    )?;
+    let customer = Customer::read(context, Some(&wanted.name), wanted.email.as_deref(), wanted.language)?;
     let name = customer.name.as_deref();
     let name = name.ok_or_else(|| Problem::field("name", "the customer or the group"))?;
     let request = Request::new(context, audit, key);
@@ -72,21 +63,14 @@ pub async fn create(
             Box::pin(opening.open(&content)).await?
         }
     };
-    request
-        .record_sale(&order)
-        .await
-        .map_err(find::unfinished)?;
+    request.record_sale(&order).await.map_err(find::unfinished)?;
     announce(&request, &record, &order, wanted.send_email)
         .await
         .map_err(find::unfinished)
 }
 
 /// An event at which the caller can reserve seats.
-pub(super) fn event_to_reserve(
-    context: &Context,
-    caller: &Caller,
-    id: &str,
-) -> Result<Arc<EventRecord>, Problem> {
+pub(super) fn event_to_reserve(context: &Context, caller: &Caller, id: &str) -> Result<Arc<EventRecord>, Problem> {
     let unknown = || Problem::new(Code::EVENT_UNKNOWN, "no such event");
     let record = context.event_on_sale(text::parse_event(id).ok_or_else(unknown)?)?;
     context.require(caller, Task::Counter, &record)?;

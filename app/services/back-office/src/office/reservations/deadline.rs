@@ -20,20 +20,14 @@ pub(crate) const AT_COUNTER_MS: u64 = 10 * 60_000;
 /// The latest deadline that a reservation can get now.
 pub(crate) fn latest(record: &EventRecord, now: Timestamp) -> Timestamp {
     let longest = now.plus_ms(OFFICE_HOLD_MS_MAX);
-    end_of_event(record).map_or(longest, |end| {
-        end.clamp(now.plus_ms(AT_COUNTER_MS), longest)
-    })
+    end_of_event(record).map_or(longest, |end| end.clamp(now.plus_ms(AT_COUNTER_MS), longest))
 }
 
 /// A requested deadline, or the end of the event if that is earlier.
 ///
 /// # Errors
 /// `FIELD_INVALID` if the time has passed or is too far ahead.
-pub(crate) fn read_until(
-    until: &str,
-    record: &EventRecord,
-    now: Timestamp,
-) -> Result<Timestamp, Problem> {
+pub(crate) fn read_until(until: &str, record: &EventRecord, now: Timestamp) -> Result<Timestamp, Problem> {
     let longest = now.plus_ms(OFFICE_HOLD_MS_MAX);
     let until = text::parse_time(until).filter(|until| *until > now && *until <= longest);
     let until = until.ok_or_else(|| Problem::field("until", "a time within the next 45 days"))?;
@@ -68,9 +62,7 @@ pub(crate) async fn extend_reservation(
     let id = order.id;
     match find::decide(context, id, Command::ExtendOrder { order: id, until }).await? {
         Ok(_) => reminder::plan(context, record, order, until).await,
-        Err(why @ (Rejection::Overloaded | Rejection::OrderInvalid | Rejection::Busy)) => {
-            Err(rejections::problem(why))
-        }
+        Err(why @ (Rejection::Overloaded | Rejection::OrderInvalid | Rejection::Busy)) => Err(rejections::problem(why)),
         Err(why) => {
             tracing::debug!(?why, "a reservation of a postponed event is no longer held");
             Ok(())

@@ -66,17 +66,9 @@ pub async fn issue(
             Box::pin(address::save(context, &order, address)).await?;
         }
         request
-            .record(
-                "reservation.invoice",
-                order.id,
-                about,
-                Some((order.event, command)),
-            )
+            .record("reservation.invoice", order.id, about, Some((order.event, command)))
             .await?;
-    } else if !earlier
-        .last()
-        .is_some_and(|it| is_requested(&it.view, &wanted))
-    {
+    } else if !earlier.last().is_some_and(|it| is_requested(&it.view, &wanted)) {
         return Err(idempotency::reused());
     }
     if wanted.send_email {
@@ -96,12 +88,7 @@ fn is_requested(invoice: &ProFormaView, wanted: &ProFormaRequest) -> bool {
 }
 
 /// The confirmation, or the invoice that `query` names.
-pub async fn pdf(
-    context: &Context,
-    caller: Caller,
-    id: &str,
-    query: DocumentQuery,
-) -> Result<Vec<u8>, Problem> {
+pub async fn pdf(context: &Context, caller: Caller, id: &str, query: DocumentQuery) -> Result<Vec<u8>, Problem> {
     let (found, record) = find::reservation(context, &caller, id).await?;
     let order = match query.invoice {
         Some(_) => find::open_or_expired(context, &found)?,
@@ -121,18 +108,12 @@ pub async fn pdf(
     writer.t.confirmation.clone_into(&mut document.title);
     document.notes = writer.seats();
     document.notes.push(writer.words().reserved_until());
-    document
-        .notes
-        .extend(writer.payment(invoices.pop().as_ref(), false));
+    document.notes.extend(writer.payment(invoices.pop().as_ref(), false));
     document.pdf().await
 }
 
 /// Queues the confirmation of an unpaid reservation with its current invoice, if the customer has an email address.
-pub(super) async fn send(
-    request: &Request<'_>,
-    record: &EventRecord,
-    order: &Order,
-) -> Result<(), Problem> {
+pub(super) async fn send(request: &Request<'_>, record: &EventRecord, order: &Order) -> Result<(), Problem> {
     let context = request.context;
     let writer = Writer::new(context, record, order, Language::default())?;
     if writer.profile.email.is_empty() || !context.config.shop.sends_mail || order.is_sold() {
@@ -161,18 +142,9 @@ pub(super) async fn send(
         mail: message.seal(&context.config.people, context.random_bytes()),
         until: order.until,
     };
-    let about = format!(
-        "{} {:08x}",
-        text::id(order.id.0),
-        request.id(order.id) as u32
-    );
+    let about = format!("{} {:08x}", text::id(order.id.0), request.id(order.id) as u32);
     request
-        .record(
-            "reservation.confirm",
-            order.id,
-            about,
-            Some((order.event, command)),
-        )
+        .record("reservation.confirm", order.id, about, Some((order.event, command)))
         .await
 }
 
@@ -244,13 +216,9 @@ impl<'a> Writer<'a> {
         let (record, order) = (self.places.record(), self.order);
         let address = address::read_address(wanted.address.clone())?;
         let now = self.context.backend.now();
-        let due_at = wanted
-            .due_at
-            .as_deref()
-            .map_or(Some(order.until), text::parse_time);
+        let due_at = wanted.due_at.as_deref().map_or(Some(order.until), text::parse_time);
         let due_at = due_at.filter(|at| now < *at && *at <= order.until);
-        let due_at =
-            due_at.ok_or_else(|| Problem::field("due_at", "a time until the reservation ends"))?;
+        let due_at = due_at.ok_or_else(|| Problem::field("due_at", "a time until the reservation ends"))?;
         let of_house = self.context.house_of(record).and_then(|house| {
             let account = house.bank_account.as_ref().map(BankAccount::of);
             let lines = account.map(|it| account_lines(&it, self.profile.language));

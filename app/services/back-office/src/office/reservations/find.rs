@@ -22,10 +22,7 @@ pub async fn reservation(
     caller: &Caller,
     id: &str,
 ) -> Result<(FoundOrder, Arc<EventRecord>), Problem> {
-    context
-        .backend
-        .catch_up(SYSTEM, context.config.limits.deadline)
-        .await?;
+    context.backend.catch_up(SYSTEM, context.config.limits.deadline).await?;
     let (found, record) = find_visible(context, id, caller, Task::Counter, true).await?;
     match &found {
         FoundOrder::Open(order) if !is_reservation(context, order) => Err(Problem::new(
@@ -40,9 +37,7 @@ pub async fn reservation(
 pub fn open(found: &FoundOrder) -> Result<Order, Problem> {
     match found {
         FoundOrder::Open(order) => Ok(Order::clone(order)),
-        FoundOrder::Closed(closed) => Err(rejections::problem(Rejection::OrderClosed {
-            why: closed.why,
-        })),
+        FoundOrder::Closed(closed) => Err(rejections::problem(Rejection::OrderClosed { why: closed.why })),
     }
 }
 
@@ -84,17 +79,9 @@ pub async fn current(context: &Context, id: OrderId) -> Result<Option<Order>, Pr
 }
 
 /// Commits a command in the home shard of an order.
-pub async fn decide(
-    context: &Context,
-    order: OrderId,
-    command: Command,
-) -> Result<ledger::Outcome, Problem> {
+pub async fn decide(context: &Context, order: OrderId, command: Command) -> Result<ledger::Outcome, Problem> {
     let deadline = context.config.limits.deadline;
-    Ok(context
-        .backend
-        .propose(order.home(), command, deadline)
-        .await?
-        .outcome)
+    Ok(context.backend.propose(order.home(), command, deadline).await?.outcome)
 }
 
 /// The answer to a failure after the ledger has accepted a change, which must not claim that nothing has happened.
@@ -103,9 +90,5 @@ pub fn unfinished(problem: Problem) -> Problem {
         error = problem.code().error,
         "a request about a reservation is unfinished"
     );
-    Problem::new(
-        Code::OUTCOME_UNKNOWN,
-        "repeat with the same Idempotency-Key",
-    )
-    .retry_after_s(1)
+    Problem::new(Code::OUTCOME_UNKNOWN, "repeat with the same Idempotency-Key").retry_after_s(1)
 }

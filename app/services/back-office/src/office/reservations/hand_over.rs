@@ -54,9 +54,7 @@ pub async fn hand_over(
             context.forget_orders(new.buyer, vec![new.id]).await;
             Err(rejections::problem(why))
         }
-        Err(Rejection::OrderClosed { .. } | Rejection::OrderInPayment) => {
-            Err(rejections::problem(why))
-        }
+        Err(Rejection::OrderClosed { .. } | Rejection::OrderInPayment) => Err(rejections::problem(why)),
         Err(why) => Err(find::unfinished(rejections::problem(why))),
     }
 }

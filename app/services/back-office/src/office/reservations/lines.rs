@@ -30,8 +30,7 @@ pub fn divide(record: &EventRecord, order: &Order) -> (PlacedLines, PlacedLines)
     let is_admission = |line: &Line| !record.plan.is_extra(line.section);
     let first = lines.first().filter(|_| !lines.iter().any(is_admission));
     let first = first.map(|line| record.product_name(line.section));
-    let is_ticket =
-        |line: &Line| is_admission(line) || first == Some(record.product_name(line.section));
+    let is_ticket = |line: &Line| is_admission(line) || first == Some(record.product_name(line.section));
     (0..).zip(lines).partition(|(_, line)| is_ticket(line))
 }
 
@@ -72,8 +71,7 @@ pub fn edit<'a>(
     }
     let section_of = |ticket: &Ticket| {
         let mut all = present.iter().chain(&extras);
-        all.find(|it| Some(it.0) == ticket.was)
-            .map(|it| it.1.section)
+        all.find(|it| Some(it.0) == ticket.was).map(|it| it.1.section)
     };
     let is_in_area = |it: &Ticket| section_of(it).is_some_and(|it| from.plan.area(it).is_some());
     let is_unchanged = kept.len() == extras.len() && tickets.iter().map(|it| &it.kind).eq(&kinds);
@@ -104,9 +102,7 @@ pub fn edit<'a>(
         None => Wish::Resized(tickets::staying_seats(&tickets, &before)),
     };
     let unnamed = tickets.iter().filter(|_| matches!(wish, Wish::Similar(_)));
-    let lacking = unnamed
-        .chain(&kept)
-        .find(|it| it.seat.is_none() && is_in_area(it));
+    let lacking = unnamed.chain(&kept).find(|it| it.seat.is_none() && is_in_area(it));
     if let Some(section) = lacking.and_then(section_of) {
         let name = from.product_name(section);
         let problem = Problem::new(
@@ -125,10 +121,7 @@ pub fn edit<'a>(
 }
 
 fn kind_of(record: &EventRecord, section: SectionNo) -> AreaKind {
-    record
-        .plan
-        .area(section)
-        .map_or(AreaKind::Admission, |it| it.kind)
+    record.plan.area(section).map_or(AreaKind::Admission, |it| it.kind)
 }
 
 /// Refuses a move of the lines in `section` that would change what they are. An extra becomes another one only if the reservation
@@ -172,10 +165,7 @@ fn same_seat(line: &Line, from: &EventRecord, to: &EventRecord) -> Option<Seat> 
         Some(area) => area.tiers.first()?.section,
         None => to.section_no(name)?,
     };
-    let (kind, step) = (
-        kind_of(from, line.section),
-        line.price.price + line.price.discount,
-    );
+    let (kind, step) = (kind_of(from, line.section), line.price.price + line.price.discount);
     let keeps_amount = kind != AreaKind::Donation || to.plan.section(section)?.price == step;
     (kind_of(to, section) == kind && keeps_amount).then_some((section, None))
 }
@@ -187,8 +177,5 @@ fn same_kind(kind: Kind, from: &EventRecord, to: &EventRecord) -> Option<Kind> {
     };
     let mut types = to.details.ticket_types.iter();
     let ticket_type = types.position(|it| it.name == name)? as u8;
-    Some(Kind {
-        ticket_type,
-        ..kind
-    })
+    Some(Kind { ticket_type, ..kind })
 }

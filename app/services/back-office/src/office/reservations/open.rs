@@ -76,10 +76,7 @@ impl Opening<'_> {
         let Some(home) = home else {
             return Ok(None);
         };
-        context
-            .backend
-            .catch_up(home, context.config.limits.deadline)
-            .await?;
+        context.backend.catch_up(home, context.config.limits.deadline).await?;
         for attempt in 0..ATTEMPTS {
             if let (Some(found), _) = read_local(context, self.id(home, attempt))? {
                 return find::open(&found).map(Some);
@@ -181,16 +178,8 @@ impl Opening<'_> {
         let legs = group_legs(record, &seats)?;
         let tickets = tickets::seated(record, lines, &seats)?;
         let office = office_order(&tickets, content.until);
-        let places = Vec::from_iter(
-            seats
-                .iter()
-                .zip(&office.types)
-                .map(|(seat, it)| (seat.0, *it)),
-        );
-        let free = places
-            .iter()
-            .zip(&tickets)
-            .filter(|it| it.1.kind.is_complimentary);
+        let places = Vec::from_iter(seats.iter().zip(&office.types).map(|(seat, it)| (seat.0, *it)));
+        let free = places.iter().zip(&tickets).filter(|it| it.1.kind.is_complimentary);
         let free = Vec::from_iter(free.map(|it| *it.0));
         complimentary::require_right(context, self.caller, record, earlier, &free)?;
         let present = earlier.map_or(Vec::new(), conditions::places_of);
@@ -198,10 +187,7 @@ impl Opening<'_> {
         conditions::check_order(context, record, self.buyer, &places, &[Need::Adult]).await?;
         let voucher = self.voucher(&content.source);
         if voucher.is_some() && !office.complimentary.is_empty() {
-            return Err(Problem::field(
-                "tickets",
-                "no complimentary tickets with a promo code",
-            ));
+            return Err(Problem::field("tickets", "no complimentary tickets with a promo code"));
         }
         let home = match earlier {
             Some(order) => order.id.home(),
@@ -280,10 +266,7 @@ impl Opening<'_> {
                 if entered.is_none() && earlier.is_by_bank_transfer() {
                     context.order_profile(person, earlier.id)?.map(|own| {
                         let copy = Profile::new(own.email, own.language);
-                        context.seal_profile(&Profile {
-                            name: own.name,
-                            ..copy
-                        })
+                        context.seal_profile(&Profile { name: own.name, ..copy })
                     })
                 } else {
                     entered
@@ -291,31 +274,19 @@ impl Opening<'_> {
             }
         };
         if let Some(profile) = profile {
-            let command = PeopleCommand::SetCustomer {
-                person,
-                order,
-                profile,
-            };
-            context
-                .store_for(self.record.plan.event, None, command)
-                .await?;
+            let command = PeopleCommand::SetCustomer { person, order, profile };
+            context.store_for(self.record.plan.event, None, command).await?;
         }
         Ok(())
     }
 
     /// Names and answers follow their tickets. A customer without an email address is found by the name on the tickets.
-    fn answers(
-        &self,
-        source: &Source<'_>,
-        legs: &[LegWant],
-        tickets: &[Ticket],
-    ) -> Result<StoredAnswers, Problem> {
+    fn answers(&self, source: &Source<'_>, legs: &[LegWant], tickets: &[Ticket]) -> Result<StoredAnswers, Problem> {
         let context = self.request.context;
         let (before, customer) = match source {
-            Source::Entered { name, profile } => (
-                StoredAnswers::default(),
-                profile.is_none().then(|| (*name).to_owned()),
-            ),
+            Source::Entered { name, profile } => {
+                (StoredAnswers::default(), profile.is_none().then(|| (*name).to_owned()))
+            }
             Source::Earlier(order, record) => {
                 let before = answers_of(context, self.buyer, order.id)?;
                 let is_known = context.order_profile(self.buyer, order.id)?.is_some();

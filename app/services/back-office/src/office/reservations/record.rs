@@ -21,11 +21,7 @@ pub struct Request<'a> {
 impl<'a> Request<'a> {
     pub fn new(context: &'a Context, audit: AuditContext, key: RequestKey) -> Self {
         let key = key.key.unwrap_or_else(|| text::id(context.random_id()));
-        Self {
-            context,
-            audit,
-            key,
-        }
+        Self { context, audit, key }
     }
 
     /// Makes the order the caller's own sale.

@@ -43,11 +43,8 @@ impl Wish {
         match (seat_ids.len(), sections.len()) {
             (0, 0) => Ok(None),
             (0, ..=SECTIONS_PER_EVENT_MAX) => {
-                let unknown =
-                    || Problem::new(Code::SECTION_UNKNOWN, "no such section").at("sections");
-                let known = sections
-                    .iter()
-                    .map(|name| record.section_no(name).ok_or_else(unknown));
+                let unknown = || Problem::new(Code::SECTION_UNKNOWN, "no such section").at("sections");
+                let known = sections.iter().map(|name| record.section_no(name).ok_or_else(unknown));
                 Ok(Some(Self::Together(known.collect::<Result<_, _>>()?)))
             }
             (named, 0) if named == count => Ok(Some(Self::Named(read_seats(record, seat_ids)?))),
@@ -142,13 +139,10 @@ impl Search<'_> {
             record.plan.area(tier).is_some() && available < needed(tier) as u64
         };
         if let (Wish::Again(_), Some(&(tier, _))) = (wish, kept.iter().find(|it| is_lost(it))) {
-            let detail =
-                "the agreed tier is sold out; name sections to renew at the present prices";
-            let problem =
-                Problem::new(Code::SEAT_TAKEN, detail).with("area", record.product_name(tier));
+            let detail = "the agreed tier is sold out; name sections to renew at the present prices";
+            let problem = Problem::new(Code::SEAT_TAKEN, detail).with("area", record.product_name(tier));
             let next = present_tier(self.context, record, tier, needed(tier))?;
-            let offer =
-                json!({"section": record.section_name(next), "price": self.plan(next).price.0});
+            let offer = json!({"section": record.section_name(next), "price": self.plan(next).price.0});
             return Err(if next == tier {
                 problem
             } else {
@@ -181,10 +175,7 @@ impl Search<'_> {
         let mut sections: Vec<_> = all
             .filter(|it| {
                 if wanted.is_empty() {
-                    self.record
-                        .plan
-                        .area(*it)
-                        .is_none_or(Area::is_public_admission)
+                    self.record.plan.area(*it).is_none_or(Area::is_public_admission)
                 } else {
                     wanted.contains(it)
                 }
@@ -211,11 +202,7 @@ impl Search<'_> {
             }
             if let Some((block, section)) = blocks.into_iter().min() {
                 return Ok(Some(
-                    block
-                        .cells
-                        .into_iter()
-                        .map(|cell| seat_at(section, cell))
-                        .collect(),
+                    block.cells.into_iter().map(|cell| seat_at(section, cell)).collect(),
                 ));
             }
         }
@@ -259,27 +246,19 @@ impl Search<'_> {
     }
 
     fn plan(&self, section: SectionNo) -> &SectionPlan {
-        self.record
-            .plan
-            .section(section)
-            .expect("a section of the event")
+        self.record.plan.section(section).expect("a section of the event")
     }
 
     fn available(&self, section: SectionNo) -> Result<usize, Problem> {
         if let Some(area) = self.record.details.area_of(section) {
-            let own = self
-                .own
-                .iter()
-                .filter(|seat| area.sections().any(|it| it == seat.0));
+            let own = self.own.iter().filter(|seat| area.sections().any(|it| it == seat.0));
             let places = office_places(area, &ledger_counts(self.context, self.record)?);
             return Ok(own.count() + places as usize);
         }
         let own = self.own.iter().filter(|seat| seat.0 == section).count();
         let (shard, event) = (self.plan(section).shard, self.record.plan.event);
         self.context.read_seats(shard, event, |seats, _| {
-            own + seats
-                .section(section)
-                .map_or(0, |it| it.counts().available as usize)
+            own + seats.section(section).map_or(0, |it| it.counts().available as usize)
         })
     }
 
@@ -290,21 +269,14 @@ impl Search<'_> {
             return Ok(None);
         };
         let mut usable: Vec<bool> = self.context.read_seats(plan.shard, event, |seats, _| {
-            let states = seats
-                .section(section)
-                .into_iter()
-                .flat_map(|it| it.states());
-            states
-                .map(|state| state == Some(SeatStatus::Available))
-                .collect()
+            let states = seats.section(section).into_iter().flat_map(|it| it.states());
+            states.map(|state| state == Some(SeatStatus::Available)).collect()
         })?;
         let spaces = grid
             .accessible
             .iter()
             .filter(|seat| !wanted.contains(&(section, Some(**seat))));
-        let own = cells_in(self.own, section)
-            .into_iter()
-            .map(|cell| (cell, true));
+        let own = cells_in(self.own, section).into_iter().map(|cell| (cell, true));
         for (cell, is_usable) in spaces.map(|seat| (usize::from(seat.0), false)).chain(own) {
             if let Some(known) = usable.get_mut(cell) {
                 *known = is_usable;
@@ -323,9 +295,6 @@ fn seat_at(section: SectionNo, cell: usize) -> Seat {
 }
 
 fn cells_in(seats: &[Seat], section: SectionNo) -> Vec<usize> {
-    let numbers = seats
-        .iter()
-        .filter(|seat| seat.0 == section)
-        .filter_map(|seat| seat.1);
+    let numbers = seats.iter().filter(|seat| seat.0 == section).filter_map(|seat| seat.1);
     numbers.map(|number| usize::from(number.0)).collect()
 }

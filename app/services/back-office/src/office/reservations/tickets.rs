@@ -61,10 +61,7 @@ pub fn read(
 ) -> Result<Vec<Kind>, Problem> {
     let total: usize = wanted.iter().map(|line| usize::from(line.count)).sum();
     if total == 0 || total.max(wanted.len()) > usize::from(SEATS_PER_ORDER_MAX) {
-        return Err(Problem::field(
-            "tickets",
-            format!("1 to {SEATS_PER_ORDER_MAX} tickets"),
-        ));
+        return Err(Problem::field("tickets", format!("1 to {SEATS_PER_ORDER_MAX} tickets")));
     }
     let (mut kinds, mut untyped) = (Vec::<Kind>::with_capacity(total), Vec::new());
     for (number, line) in wanted.iter().enumerate().filter(|(_, line)| line.count > 0) {
@@ -86,11 +83,7 @@ pub fn read(
         kinds.extend(std::iter::repeat_n(kind, line.count.into()));
     }
     let mut left = Vec::from_iter(before.iter().flatten().filter(|it| it.is_complimentary));
-    for (_, named) in kinds
-        .iter()
-        .enumerate()
-        .filter(|(at, _)| !untyped.contains(at))
-    {
+    for (_, named) in kinds.iter().enumerate().filter(|(at, _)| !untyped.contains(at)) {
         if let Some(at) = left.iter().position(|it| *it == named) {
             left.remove(at);
         }
@@ -139,11 +132,7 @@ pub fn staying_seats(tickets: &[Ticket], before: &[Ticket]) -> Vec<Seat> {
 ///
 /// # Errors
 /// A companion would have no wheelchair space.
-pub fn seated(
-    record: &EventRecord,
-    mut left: Vec<Ticket>,
-    seats: &[Seat],
-) -> Result<Vec<Ticket>, Problem> {
+pub fn seated(record: &EventRecord, mut left: Vec<Ticket>, seats: &[Seat]) -> Result<Vec<Ticket>, Problem> {
     let mut found: Vec<Option<Ticket>> = vec![None; seats.len()];
     let mut assign = |fits: &dyn Fn(Option<Seat>, Seat) -> bool| {
         for (ticket, seat) in found.iter_mut().zip(seats).filter(|it| it.0.is_none()) {

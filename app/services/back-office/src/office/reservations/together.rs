@@ -36,15 +36,10 @@ impl Cells {
                 let behind = &runs[row + 1..runs.len().min(row + rows)];
                 let first = part_of(run, width, self.per_row);
                 let parts = (row..).zip(stack(first, behind, width, count)?);
-                let cells =
-                    parts.flat_map(|(row, part)| part.map(move |at| row * self.per_row + at));
+                let cells = parts.flat_map(|(row, part)| part.map(move |at| row * self.per_row + at));
                 let cells: Vec<usize> = cells.collect();
                 let distance = cells.iter().map(|cell| self.distance(*cell)).sum();
-                Some(Block {
-                    rows,
-                    distance,
-                    cells,
-                })
+                Some(Block { rows, distance, cells })
             });
             blocks.min()
         };
@@ -54,11 +49,7 @@ impl Cells {
 
     /// A usable cell beside a member of the group, or else behind or before one.
     pub fn adjacent(&self, group: &[usize]) -> Option<usize> {
-        let around = |cell: usize, step| {
-            [Some(cell + step), cell.checked_sub(step)]
-                .into_iter()
-                .flatten()
-        };
+        let around = |cell: usize, step| [Some(cell + step), cell.checked_sub(step)].into_iter().flatten();
         let members = group.iter().rev().copied();
         let row = |cell: usize| cell / self.per_row;
         let beside = members
@@ -85,12 +76,7 @@ fn runs_of(row: &[bool]) -> Vec<Range<usize>> {
 }
 
 /// Continues a block in the rows behind its first one, until it has `count` seats.
-fn stack(
-    first: Range<usize>,
-    behind: &[Vec<Range<usize>>],
-    width: usize,
-    count: usize,
-) -> Option<Vec<Range<usize>>> {
+fn stack(first: Range<usize>, behind: &[Vec<Range<usize>>], width: usize, count: usize) -> Option<Vec<Range<usize>>> {
     let (mut left, mut parts) = (count - first.len(), vec![first]);
     while left > 0 {
         let (before, runs) = (parts.last()?, behind.get(parts.len() - 1)?);

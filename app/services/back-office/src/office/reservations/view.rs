@@ -45,16 +45,9 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<Reserva
 }
 
 /// The unpaid reservations of an event.
-pub async fn list(
-    context: &Context,
-    caller: Caller,
-    event: &str,
-) -> Result<ReservationList, Problem> {
+pub async fn list(context: &Context, caller: Caller, event: &str) -> Result<ReservationList, Problem> {
     let unknown = || Problem::new(Code::EVENT_UNKNOWN, "no such event");
-    context
-        .backend
-        .catch_up(SYSTEM, context.config.limits.deadline)
-        .await?;
+    context.backend.catch_up(SYSTEM, context.config.limits.deadline).await?;
     let record = context.event(text::parse_event(event).ok_or_else(unknown)?)?;
     context.require(&caller, Task::Counter, &record)?;
     context.catch_up_event(&record.plan).await?;
@@ -66,11 +59,7 @@ pub async fn list(
         .ok_or_else(|| Problem::new(Code::NOT_READY, "the node is stopping"))?
 }
 
-fn unpaid(
-    context: &Context,
-    record: &EventRecord,
-    with_customers: bool,
-) -> Result<ReservationList, Problem> {
+fn unpaid(context: &Context, record: &EventRecord, with_customers: bool) -> Result<ReservationList, Problem> {
     let mut orders = Vec::new();
     for shard in record.plan.shards() {
         orders_of_event(context, shard, record.plan.event, |order| {
@@ -100,10 +89,7 @@ pub(super) fn of(
     with_customer: bool,
 ) -> Result<ReservationView, Problem> {
     let ((name, email), invoices) = if with_customer {
-        (
-            customer(context, record, order)?,
-            ProForma::all(context, order)?,
-        )
+        (customer(context, record, order)?, ProForma::all(context, order)?)
     } else {
         Default::default()
     };
@@ -153,11 +139,7 @@ fn remains(order: &Order, place: usize) -> bool {
 }
 
 /// The seats with one entry per row, which `name` writes from block, row and seat numbers.
-pub(super) fn rows(
-    places: &Places<'_>,
-    order: &Order,
-    name: impl Fn(&str, &str, &str) -> String,
-) -> Vec<String> {
+pub(super) fn rows(places: &Places<'_>, order: &Order, name: impl Fn(&str, &str, &str) -> String) -> Vec<String> {
     let seats = order.held_seats().into_iter().enumerate();
     let mut seats = Vec::from_iter(seats.filter(|it| remains(order, it.0)).map(|it| it.1));
     seats.sort_unstable();
@@ -165,36 +147,23 @@ pub(super) fn rows(
     for (section, seat) in seats {
         match seat {
             Some(seat) => numbered.push(places.seat(section, seat)),
-            None => {
-                *standing
-                    .entry(places.record().section_name(section))
-                    .or_default() += 1
-            }
+            None => *standing.entry(places.record().section_name(section)).or_default() += 1,
         }
     }
-    let rows =
-        numbered.chunk_by(|one, next| one.block == next.block && one.row_label == next.row_label);
+    let rows = numbered.chunk_by(|one, next| one.block == next.block && one.row_label == next.row_label);
     let rows = rows.map(|row| {
         let labels = row.iter().map(|seat| seat.seat_label.as_str()).collect();
         name(&row[0].block, &row[0].row_label, &ranges(labels))
     });
-    rows.chain(
-        standing
-            .iter()
-            .map(|(section, count)| format!("{count} × {section}")),
-    )
-    .collect()
+    rows.chain(standing.iter().map(|(section, count)| format!("{count} × {section}")))
+        .collect()
 }
 
 /// `1-4, 7`.
 fn ranges(mut labels: Vec<&str>) -> String {
     let number = |label: &str| label.parse::<u32>().ok();
     labels.sort_by_key(|label| number(label));
-    let runs = labels.chunk_by(|one, next| {
-        number(one)
-            .zip(number(next))
-            .is_some_and(|(one, next)| next - one == 1)
-    });
+    let runs = labels.chunk_by(|one, next| number(one).zip(number(next)).is_some_and(|(one, next)| next - one == 1));
     let runs = runs.map(|run| match run {
         [first, .., last] => format!("{first}-{last}"),
         single => single.concat(),

@@ -59,9 +59,7 @@ impl TicketChain {
         chain.moves_of_order = order.moves().len();
         for (number, moved) in moves.clone().rev() {
             if let Some((from, to)) = moved.pairs().find(|(_, to)| *to == place) {
-                chain
-                    .moves
-                    .push((number, [from, to].map(|at| seat(order, at))));
+                chain.moves.push((number, [from, to].map(|at| seat(order, at))));
                 chain.tickets.extend(ticket_at(order, from));
                 place = from;
             }
@@ -71,9 +69,7 @@ impl TicketChain {
             Some((number, pair))
         });
         if let Some((number, (from, to))) = later {
-            chain
-                .moves
-                .push((number, [from, to].map(|at| seat(order, at))));
+            chain.moves.push((number, [from, to].map(|at| seat(order, at))));
             chain.is_returned = false;
         }
         chain
@@ -86,11 +82,7 @@ impl TicketChain {
             let revision = context.read(id.shard(), |ledger, _| ledger.tickets().revision(*id))?;
             codes += usize::from(ledger::shard_generation::renewals(revision));
         }
-        let moves = if self.moves.is_empty() {
-            0
-        } else {
-            self.moves_of_order
-        };
+        let moves = if self.moves.is_empty() { 0 } else { self.moves_of_order };
         // The ledger tells how many there are, and most tickets have none.
         let count = codes + moves + usize::from(self.is_returned);
         let mut changes = Changes::default();
@@ -100,8 +92,7 @@ impl TicketChain {
         // A ticket is returned once, although the refund of the rest of its leg names it again.
         let mut has_ended = false;
         changes.lines.retain(|(_, change)| {
-            self.is_about(change)
-                && (change.seat_change().is_none() || !std::mem::replace(&mut has_ended, true))
+            self.is_about(change) && (change.seat_change().is_none() || !std::mem::replace(&mut has_ended, true))
         });
         changes.is_complete |= changes.lines.len() >= count;
         Ok(changes)
@@ -111,18 +102,8 @@ impl TicketChain {
     async fn look_up(&self, context: &Context) -> Changes {
         let order = self.leg.order;
         let home = (!self.moves.is_empty()).then(|| order.home());
-        let shards: BTreeSet<_> = self
-            .tickets
-            .iter()
-            .map(|id| id.shard())
-            .chain(home)
-            .collect();
-        let subjects: Vec<_> = self
-            .tickets
-            .iter()
-            .map(|id| id.0)
-            .chain([order.0])
-            .collect();
+        let shards: BTreeSet<_> = self.tickets.iter().map(|id| id.shard()).chain(home).collect();
+        let subjects: Vec<_> = self.tickets.iter().map(|id| id.0).chain([order.0]).collect();
         let (mut lines, mut is_complete) = (Vec::new(), true);
         for shard in shards {
             let changes = lookup::changes(context, shard, subjects.clone()).await;
@@ -139,9 +120,7 @@ impl TicketChain {
             Change::TicketRenewed { ticket, .. } | Change::TicketPassedOn { ticket, .. } => {
                 self.tickets.contains(ticket)
             }
-            Change::TicketsMoved { order, .. } => {
-                !self.moves.is_empty() && order.order == self.leg.order
-            }
+            Change::TicketsMoved { order, .. } => !self.moves.is_empty() && order.order == self.leg.order,
             Change::SaleRevoked(seats) => self.is_returned && seats.leg == self.leg,
             Change::SeatReturned { seat, ordinal } | Change::TicketResold { seat, ordinal } => {
                 self.is_returned && seat.leg == self.leg && *ordinal == self.ordinal
@@ -173,12 +152,7 @@ impl TicketChain {
         }
     }
 
-    pub fn scans(
-        &self,
-        context: &Context,
-        found: &FoundTicket,
-        entries: &mut Entries,
-    ) -> Result<(), Problem> {
+    pub fn scans(&self, context: &Context, found: &FoundTicket, entries: &mut Entries) -> Result<(), Problem> {
         let (mut doors, mut scans) = (DoorNames::default(), Vec::new());
         let terms = Terms::of(&found.record);
         for id in &self.tickets {

@@ -8,12 +8,7 @@ use ledger::Timestamp;
 pub struct Entries(Vec<(Timestamp, TicketHistoryEntry)>);
 
 impl Entries {
-    pub fn add(
-        &mut self,
-        at: Timestamp,
-        kind: &'static str,
-        fill: impl FnOnce(&mut TicketHistoryEntry),
-    ) {
+    pub fn add(&mut self, at: Timestamp, kind: &'static str, fill: impl FnOnce(&mut TicketHistoryEntry)) {
         let mut entry = TicketHistoryEntry {
             at: text::time(at),
             kind: kind.into(),

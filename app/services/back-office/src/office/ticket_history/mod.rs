@@ -85,9 +85,7 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<TicketH
 /// When the order was paid, or at least reserved if it has no receipt.
 fn bought_at(order: &Order) -> Timestamp {
     let paid = order.invoice().map(|invoice| invoice.issued.at_s);
-    paid.map_or(order.ordered_at(), |at_s| {
-        Timestamp(u64::from(at_s) * 1_000)
-    })
+    paid.map_or(order.ordered_at(), |at_s| Timestamp(u64::from(at_s) * 1_000))
 }
 
 /// The first and the last person are known. Nothing is stored about those between them.

@@ -45,12 +45,7 @@ pub async fn offer(
 ///
 /// # Errors
 /// `FIELD_INVALID` if the request was not written for this caller and house, or the caller has revoked a consent or was erased since.
-pub async fn give(
-    context: &Context,
-    caller: Caller,
-    event_id: &str,
-    request: ConsentRequest,
-) -> Result<(), Problem> {
+pub async fn give(context: &Context, caller: Caller, event_id: &str, request: ConsentRequest) -> Result<(), Problem> {
     require_current(context, &caller).await?;
     let record = context.event_or_phase(parse_event_id(event_id)?)?;
     let key = (HouseId(record.organizer), caller.person);
@@ -144,11 +139,7 @@ pub async fn revoke(context: &Context, caller: Caller, house_id: &str) -> Result
 }
 
 /// Proposes nothing without a consent, so repeated requests do not fill the log.
-pub(super) async fn revoke_of(
-    context: &Context,
-    house: HouseId,
-    person: BuyerId,
-) -> Result<(), Problem> {
+pub(super) async fn revoke_of(context: &Context, house: HouseId, person: BuyerId) -> Result<(), Problem> {
     if is_given(context, house, person).await? {
         let command = PeopleCommand::RevokeConsent { house, person };
         context.propose_people(command).await?;
@@ -159,11 +150,7 @@ pub(super) async fn revoke_of(
 }
 
 /// Whether a consent is in force, including all acknowledged changes.
-pub(super) async fn is_given(
-    context: &Context,
-    house: HouseId,
-    person: BuyerId,
-) -> Result<bool, Problem> {
+pub(super) async fn is_given(context: &Context, house: HouseId, person: BuyerId) -> Result<bool, Problem> {
     catch_up(context).await?;
     Ok(stored(context, house, person).is_some_and(|it| it.is_given()))
 }
@@ -186,9 +173,7 @@ fn is_verified(caller: &Caller) -> bool {
 }
 
 fn stored(context: &Context, house: HouseId, person: BuyerId) -> Option<Consent> {
-    read_people(&*context.backend, |people, _| {
-        people.consent(house, person).cloned()
-    })
+    read_people(&*context.backend, |people, _| people.consent(house, person).cloned())
 }
 
 async fn catch_up(context: &Context) -> Result<(), Problem> {

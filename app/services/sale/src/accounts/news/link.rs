@@ -27,28 +27,18 @@ pub fn url(context: &Context, house: HouseId, person: BuyerId) -> String {
 
 /// The link in the emails with a house's settlements.
 pub fn settlements_url(context: &Context, house: HouseId, person: BuyerId) -> String {
-    let signature = context
-        .config
-        .people
-        .settlement_stop_signature(house, person);
+    let signature = context.config.people.settlement_stop_signature(house, person);
     signed_url(context, house, person, signature)
 }
 
 fn signed_url(context: &Context, house: HouseId, person: BuyerId, signature: [u8; 16]) -> String {
     let token = [house.0.to_be_bytes(), person.0.to_be_bytes(), signature];
     let shop = context.config.shop.url_of(house.0).unwrap_or_default();
-    format!(
-        "{shop}{PATH}{}",
-        URL_SAFE_NO_PAD.encode(token.as_flattened())
-    )
+    format!("{shop}{PATH}{}", URL_SAFE_NO_PAD.encode(token.as_flattened()))
 }
 
 /// The state behind a link. It changes nothing, because mail scanners open every link.
-pub async fn show(
-    context: &Context,
-    domain: Option<HouseId>,
-    token: &str,
-) -> Result<UnsubscribeView, Problem> {
+pub async fn show(context: &Context, domain: Option<HouseId>, token: &str) -> Result<UnsubscribeView, Problem> {
     let (house, person, is_settlement) = verify(context, domain, token)?;
     let subscribed = if is_settlement {
         let lists = settlement_mails::lists_of(context, Some(house), person).await?;
@@ -60,11 +50,7 @@ pub async fn show(
 }
 
 /// Revokes the consent behind a link, or stops the settlements.
-pub async fn unsubscribe(
-    context: &Context,
-    domain: Option<HouseId>,
-    token: &str,
-) -> Result<UnsubscribeView, Problem> {
+pub async fn unsubscribe(context: &Context, domain: Option<HouseId>, token: &str) -> Result<UnsubscribeView, Problem> {
     let (house, person, is_settlement) = verify(context, domain, token)?;
     if is_settlement {
         settlement_mails::stop(context, Some(house), person).await?;
@@ -74,12 +60,7 @@ pub async fn unsubscribe(
     Ok(view(context, house, false, is_settlement))
 }
 
-fn view(
-    context: &Context,
-    house: HouseId,
-    subscribed: bool,
-    is_settlement: bool,
-) -> UnsubscribeView {
+fn view(context: &Context, house: HouseId, subscribed: bool, is_settlement: bool) -> UnsubscribeView {
     UnsubscribeView {
         house_id: text::id(house.0),
         house_name: context.seller_of_house(house.0),
@@ -89,11 +70,7 @@ fn view(
 }
 
 /// Returns the house, the person, and whether the link is for settlements. A house's domain accepts only the links of that house.
-fn verify(
-    context: &Context,
-    domain: Option<HouseId>,
-    token: &str,
-) -> Result<(HouseId, BuyerId, bool), Problem> {
+fn verify(context: &Context, domain: Option<HouseId>, token: &str) -> Result<(HouseId, BuyerId, bool), Problem> {
     let unknown = || Problem::new(Code::PERSON_UNKNOWN, "this is not an unsubscribe link");
     let bytes = URL_SAFE_NO_PAD.decode(token).map_err(|_| unknown())?;
     let ([house, person, signature], []) = bytes.as_chunks::<16>() else {

@@ -79,8 +79,8 @@ impl Ceremony<'_> {
     /// owner. The signature is not checked here. Returns the challenge that the data contains. `kind` is the expected purpose:
     /// `webauthn.create` for registering a passkey, or `webauthn.get` for using it.
     pub fn check(&self, kind: &str, shop: &RelyingParty) -> Result<Vec<u8>, &'static str> {
-        let client: ClientData = serde_json::from_slice(self.client_data)
-            .map_err(|_| "client_data is not what browsers write")?;
+        let client: ClientData =
+            serde_json::from_slice(self.client_data).map_err(|_| "client_data is not what browsers write")?;
         if client.kind != kind {
             return Err("the passkey was used for another purpose");
         }

@@ -7,9 +7,7 @@
 pub(crate) mod ceremony;
 pub mod protection;
 
-use api_types::accounts::{
-    NewPasskey, NewPasskeyOptions, PasskeySignIn, PasskeyView, SignInOptions, StartedSession,
-};
+use api_types::accounts::{NewPasskey, NewPasskeyOptions, PasskeySignIn, PasskeyView, SignInOptions, StartedSession};
 use api_types::problem::{Code, Problem};
 use base::Context;
 use base::identity::{Caller, Role};
@@ -111,11 +109,7 @@ pub async fn add_options(context: &Context, caller: Caller) -> Result<NewPasskey
 }
 
 /// Adds a passkey, and ends the other staff sessions that were started without one.
-pub async fn add(
-    context: &Context,
-    caller: Caller,
-    request: NewPasskey,
-) -> Result<PasskeyView, Problem> {
+pub async fn add(context: &Context, caller: Caller, request: NewPasskey) -> Result<PasskeyView, Problem> {
     let shop = relying_party(context)?;
     check_change(context, &caller).await?;
     context.current_person(caller.person).await?;
@@ -196,10 +190,7 @@ async fn owner_of(context: &Context, person: BuyerId, passkey: &[u8]) -> Result<
     if known.passkeys.iter().any(|known| *known.id == *passkey) {
         return Ok(known);
     }
-    context
-        .backend
-        .catch_up(SYSTEM, context.config.limits.deadline)
-        .await?;
+    context.backend.catch_up(SYSTEM, context.config.limits.deadline).await?;
     context.current_person(person).await
 }
 
@@ -212,11 +203,7 @@ fn new_challenge(context: &Context, person: Option<BuyerId>) -> String {
     URL_SAFE_NO_PAD.encode(sealed)
 }
 
-fn check_own_challenge(
-    context: &Context,
-    sealed: &[u8],
-    person: Option<BuyerId>,
-) -> Result<(), Problem> {
+fn check_own_challenge(context: &Context, sealed: &[u8], person: Option<BuyerId>) -> Result<(), Problem> {
     let plain = context.config.people.open(Purpose::Challenge, sealed);
     let issued = plain.as_deref().and_then(|plain| {
         let (at, owner) = plain.split_first_chunk()?;

@@ -14,27 +14,21 @@ use people::{PeopleCommand, Session, SessionId};
 ///
 /// # Errors
 /// `PASSKEY_REQUIRED` if the caller has a protected role and has not signed in with a passkey.
-pub async fn require_passkey_if_protected(
-    context: &Context,
-    caller: &Caller,
-) -> Result<(), Problem> {
+pub async fn require_passkey_if_protected(context: &Context, caller: &Caller) -> Result<(), Problem> {
     // The passkey or the role may have been added through another node a moment ago.
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(SYSTEM, deadline).await?;
     let now = context.backend.now();
     let is_allowed = read_people(&*context.backend, |people, _| {
         let is_proven = match caller.session {
-            Some(id) => people
-                .session(id, now)
-                .is_some_and(|session| session.has_passkey),
+            Some(id) => people.session(id, now).is_some_and(|session| session.has_passkey),
             // An identity provider has granted the role.
             None => caller.role != Role::Buyer,
         };
         is_proven || !people.is_protected(caller.person)
     });
     is_allowed.then_some(()).ok_or_else(|| {
-        let detail =
-            "sign in with a passkey first; an operator can remove lost ones (`usher staff remove`)";
+        let detail = "sign in with a passkey first; an operator can remove lost ones (`usher staff remove`)";
         Problem::new(Code::PASSKEY_REQUIRED, detail)
     })
 }

@@ -22,12 +22,7 @@ pub async fn copy(
     answers.set_of_order(matching(&known.of_order(), record, target));
     let legs = exchange.legs.iter().enumerate();
     let seats = legs.flat_map(|(leg, it)| (0..it.want.count() as u8).map(move |at| (leg, at)));
-    for ((leg, ordinal), seat) in exchange
-        .tickets
-        .iter()
-        .filter_map(|id| order.place_of(*id))
-        .zip(seats)
-    {
+    for ((leg, ordinal), seat) in exchange.tickets.iter().filter_map(|id| order.place_of(*id)).zip(seats) {
         if let Some(answered) = known.of_seat(leg, ordinal) {
             answers.set(seat, matching(answered, record, target));
         }
@@ -45,9 +40,8 @@ pub async fn copy(
 fn matching(answered: &Answered, record: &EventRecord, target: &EventRecord) -> Answered {
     let answer = |new: &Question| {
         let mut questions = record.details.questions.iter();
-        let old = questions.find(|old| {
-            (old.kind, &old.text, old.is_per_order) == (new.kind, &new.text, new.is_per_order)
-        })?;
+        let old =
+            questions.find(|old| (old.kind, &old.text, old.is_per_order) == (new.kind, &new.text, new.is_per_order))?;
         let answer = answered.get(&id_text(old.id))?;
         let is_possible = new.options.is_empty() || new.options.contains(answer);
         is_possible.then(|| (id_text(new.id), answer.clone()))

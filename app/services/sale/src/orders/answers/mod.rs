@@ -28,9 +28,7 @@ use ledger::{BuyerId, OrderId, PlaceMask, SectionNo, Timestamp};
 use super::corrections::report_correction;
 use super::find::{self, FoundOrder};
 use super::seat_view::type_name;
-use crate::events::questions::{
-    TicketKind, current_answers, id_text, is_asked, question_view, ticket_questions,
-};
+use crate::events::questions::{TicketKind, current_answers, id_text, is_asked, question_view, ticket_questions};
 use stored::{answers_of, is_missing, save_answers};
 
 pub(crate) use stored::Answered;
@@ -46,8 +44,7 @@ const KEPT_MS: u64 = 366 * 24 * 3_600_000;
 
 /// The questions for the tickets of an order, and their answers.
 pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<AnswersView, Problem> {
-    let (mut found, record) =
-        find::find_visible(context, id, &caller, Task::Customers, false).await?;
+    let (mut found, record) = find::find_visible(context, id, &caller, Task::Customers, false).await?;
     if found.phase() == OrderPhase::Opening {
         // Until all seats are held, it is not known for how many tickets to ask.
         found = find::wait_until_held(context, found.id(), found.buyer()).await?;
@@ -78,15 +75,9 @@ pub async fn change(
     let order = open_order(&found)?;
     let record = context.event(order.event)?;
     let now = context.backend.now();
-    let has_begun = record
-        .details
-        .starts_at
-        .is_some_and(|starts_at| starts_at <= now);
+    let has_begun = record.details.starts_at.is_some_and(|starts_at| starts_at <= now);
     if has_begun && order.phase() != OrderPhase::Held {
-        return Err(Problem::new(
-            Code::TRANSITION_ILLEGAL,
-            "the event has begun",
-        ));
+        return Err(Problem::new(Code::TRANSITION_ILLEGAL, "the event has begun"));
     }
     catch_up_with_people(context).await?;
     let before = answers_of(context, buyer, order.id)?;
@@ -142,11 +133,7 @@ fn has_answers(record: &EventRecord, order: &Order) -> bool {
 }
 
 /// Whether any selected seat of a reservation has a name or an answer. `places` are the selected seats.
-pub async fn are_answered(
-    context: &Context,
-    order: &Order,
-    places: PlaceMask,
-) -> Result<bool, Problem> {
+pub async fn are_answered(context: &Context, order: &Order, places: PlaceMask) -> Result<bool, Problem> {
     catch_up_with_people(context).await?;
     let known = answers_of(context, order.buyer, order.id)?;
     let mut chosen = seats(order).filter(|(leg, at)| places.contains(order.place(*leg, *at)));
@@ -240,11 +227,7 @@ pub async fn save_holder_answers(
 }
 
 /// Moves names and answers along with their tickets after a change of seats.
-pub async fn move_answers(
-    context: &Context,
-    record: &EventRecord,
-    order: OrderId,
-) -> Result<(), Problem> {
+pub async fn move_answers(context: &Context, record: &EventRecord, order: OrderId) -> Result<(), Problem> {
     let found = context.read(order.home(), |ledger, _| ledger.order(order).cloned())?;
     let Some(order) = found else {
         return Ok(());
@@ -253,15 +236,8 @@ pub async fn move_answers(
     let moved = order.moves().last();
     let pairs: Vec<_> = moved.map_or(Vec::new(), |moved| moved.pairs().collect());
     let mut holders = BTreeSet::new();
-    for shard in order
-        .tickets()
-        .map(|id| id.shard())
-        .collect::<BTreeSet<_>>()
-    {
-        context
-            .backend
-            .catch_up(shard, context.config.limits.deadline)
-            .await?;
+    for shard in order.tickets().map(|id| id.shard()).collect::<BTreeSet<_>>() {
+        context.backend.catch_up(shard, context.config.limits.deadline).await?;
         context.read(shard, |ledger, _| {
             // A shard that has not carried out the move yet has the holders in its prepared step.
             for prepared in ledger.prepared_steps() {
@@ -331,15 +307,11 @@ pub fn kind_of(order: &Order, (leg, ordinal): (usize, u8)) -> TicketKind {
 
 /// The organizer's questions that this order has to answer once, rather than for each ticket. A question is included only if it applies to
 /// at least one of the order's tickets, including returned ones.
-fn order_questions<'a>(
-    record: &'a EventRecord,
-    order: &'a Order,
-) -> impl Iterator<Item = &'a Question> {
+fn order_questions<'a>(record: &'a EventRecord, order: &'a Order) -> impl Iterator<Item = &'a Question> {
     record.details.order_questions().filter(move |question| {
         let mut legs = order.held_legs().into_iter();
         legs.any(|leg| {
-            let mut kinds =
-                (0..leg.seats.count() as u8).map(|at| kind_of(order, (leg.leg.into(), at)));
+            let mut kinds = (0..leg.seats.count() as u8).map(|at| kind_of(order, (leg.leg.into(), at)));
             kinds.any(|kind| is_asked(record, question, kind))
         })
     })
@@ -380,9 +352,7 @@ fn missing(record: &EventRecord, order: &Order, answers: &StoredAnswers) -> Opti
 pub fn kept_until(record: &EventRecord, now: Timestamp) -> Timestamp {
     let details = &record.details;
     let end = details.ends_at.or(details.starts_at);
-    end.unwrap_or(record.plan.rules.opens_at)
-        .max(now)
-        .plus_ms(KEPT_MS)
+    end.unwrap_or(record.plan.rules.opens_at).max(now).plus_ms(KEPT_MS)
 }
 
 pub fn apply_answers(
@@ -492,18 +462,13 @@ pub fn view(places: &Places<'_>, order: &Order, answers: &StoredAnswers) -> Answ
                 None => record.product_name(leg.section).to_owned(),
             },
             ticket_type: type_name(record, kind.ticket_type),
-            complimentary: price
-                .is_some_and(|price| super::seat_view::is_complimentary(record, price)),
+            complimentary: price.is_some_and(|price| super::seat_view::is_complimentary(record, price)),
             name: answers.name(record, number, ordinal),
             answers: current_answers(record, kind, answers.of_seat(number, ordinal)),
         }
     };
     AnswersView {
-        questions: record
-            .details
-            .ticket_questions()
-            .map(question_view)
-            .collect(),
+        questions: record.details.ticket_questions().map(question_view).collect(),
         tickets: seats(order).map(ticket).collect(),
         order_questions: order_questions(record, order).map(question_view).collect(),
         order: answers.of_order(),

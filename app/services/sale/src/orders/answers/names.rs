@@ -60,16 +60,9 @@ pub fn check_unlocked(
 
 /// Whether a ticket without a name is admitted under the name in its holder's profile. People can rename their own accounts, so at a
 /// protected event only a profile counts that a clerk has entered.
-pub fn counts_profile_name(
-    context: &Context,
-    record: &EventRecord,
-    holder: BuyerId,
-    order: OrderId,
-) -> bool {
+pub fn counts_profile_name(context: &Context, record: &EventRecord, holder: BuyerId, order: OrderId) -> bool {
     !record.details.has_resale_protection
-        || read_people(&*context.backend, |people, _| {
-            people.customer(holder, order).is_some()
-        })
+        || read_people(&*context.backend, |people, _| people.customer(holder, order).is_some())
 }
 
 /// Changes the names on the tickets of a held or paid order.
@@ -157,11 +150,7 @@ pub fn of_holders(context: &Context, order: &Order) -> Result<StoredAnswers, Pro
     Ok(all)
 }
 
-pub fn holder_of(
-    context: &Context,
-    order: &Order,
-    (leg, ordinal): Seat,
-) -> Result<BuyerId, Problem> {
+pub fn holder_of(context: &Context, order: &Order, (leg, ordinal): Seat) -> Result<BuyerId, Problem> {
     let Some(ticket) = order.leg_tickets(leg).get(usize::from(ordinal)).copied() else {
         return Ok(order.buyer);
     };

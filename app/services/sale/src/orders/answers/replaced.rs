@@ -70,12 +70,7 @@ pub(crate) async fn replace_answers(
 /// A seat that stays keeps its answers. Among the other tickets, the second one of a product and a type gets the answers of the second
 /// one, whatever their price tiers and their positions in the orders are. The remaining answers go to other admissions, preferably of
 /// the same type.
-fn matched(
-    record: &EventRecord,
-    old: &[AnsweredTicket],
-    known: &StoredAnswers,
-    order: &Order,
-) -> StoredAnswers {
+fn matched(record: &EventRecord, old: &[AnsweredTicket], known: &StoredAnswers, order: &Order) -> StoredAnswers {
     let new = tickets_of(order);
     let admits = |it: &AnsweredTicket| {
         let area = record.details.area_of(it.section);
@@ -83,10 +78,7 @@ fn matched(
     };
     let pairs = pair_tickets(old, &new, |old, new| {
         let is_product = record.product_name(old.section) == record.product_name(new.section);
-        let (is_type, admit) = (
-            old.ticket_type == new.ticket_type,
-            admits(old) && admits(new),
-        );
+        let (is_type, admit) = (old.ticket_type == new.ticket_type, admits(old) && admits(new));
         let is_seat = old.seat.is_some() && (old.section, old.seat) == (new.section, new.seat);
         let rules = [is_seat, is_product && is_type, admit && is_type, admit];
         rules.iter().position(|fits| *fits)
@@ -115,11 +107,7 @@ fn still_valid(questions: &[&Question], answered: &Answered) -> Answered {
 
 /// The index in `old` and the index in `new` of each ticket that stays. `rank` is lowest for the tickets that fit best, and `None` for
 /// those that do not fit. Tickets with the same rank are paired in their order.
-pub fn pair_tickets<T>(
-    old: &[T],
-    new: &[T],
-    rank: impl Fn(&T, &T) -> Option<usize>,
-) -> Vec<(usize, usize)> {
+pub fn pair_tickets<T>(old: &[T], new: &[T], rank: impl Fn(&T, &T) -> Option<usize>) -> Vec<(usize, usize)> {
     let mut candidates = Vec::new();
     for (to, new) in new.iter().enumerate() {
         let ranks = old.iter().enumerate();

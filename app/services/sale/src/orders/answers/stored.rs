@@ -92,8 +92,7 @@ impl StoredAnswers {
     pub fn any_answer_to(&self, name_question: Option<u32>) -> Option<String> {
         let question = name_question.map(id_text).unwrap_or_default();
         let names = self.0.values();
-        let mut names =
-            names.filter_map(|answered| answered.get(&question).or(answered.get(GIVEN_NAME)));
+        let mut names = names.filter_map(|answered| answered.get(&question).or(answered.get(GIVEN_NAME)));
         names.next().cloned()
     }
 
@@ -141,10 +140,7 @@ pub async fn save_answers(
         answers: seal_answers(context, answers),
         until: kept_until(record, context.backend.now()),
     };
-    context
-        .store_for(record.plan.event, None, command)
-        .await
-        .map(drop)
+    context.store_for(record.plan.event, None, command).await.map(drop)
 }
 
 /// Encrypts answers for the people's store. The result is empty if there are no answers.
@@ -174,17 +170,9 @@ pub fn open_answers(context: &Context, sealed: &[u8]) -> Result<StoredAnswers, P
 ///
 /// # Errors
 /// The answers cannot be decrypted, see [`open_answers`].
-pub fn answers_of(
-    context: &Context,
-    buyer: BuyerId,
-    order: OrderId,
-) -> Result<StoredAnswers, Problem> {
+pub fn answers_of(context: &Context, buyer: BuyerId, order: OrderId) -> Result<StoredAnswers, Problem> {
     let sealed = read_people(&*context.backend, |people, _| {
-        people
-            .answers(buyer, order)
-            .map(|answers| answers.content.clone())
+        people.answers(buyer, order).map(|answers| answers.content.clone())
     });
-    sealed.map_or(Ok(StoredAnswers::default()), |sealed| {
-        open_answers(context, &sealed)
-    })
+    sealed.map_or(Ok(StoredAnswers::default()), |sealed| open_answers(context, &sealed))
 }

@@ -84,12 +84,7 @@ pub async fn show(visitor: &Visitor, Params(query): Params<BasketQuery>) -> Page
     render(visitor, &basket, &query, FormState::default()).await
 }
 
-pub(super) async fn render(
-    visitor: &Visitor,
-    basket: &Basket,
-    query: &BasketQuery,
-    input: FormState,
-) -> PageResult {
+pub(super) async fn render(visitor: &Visitor, basket: &Basket, query: &BasketQuery, input: FormState) -> PageResult {
     if basket.lines.is_empty() {
         return Err(Failure::NotFound);
     }
@@ -142,11 +137,7 @@ fn is_in_payment(line: &Line, query: &BasketQuery) -> bool {
 }
 
 /// The events of the same house and currency. The first other date of the same production is selected.
-async fn date_options(
-    visitor: &Visitor,
-    basket: &Basket,
-    first: &EventView,
-) -> Result<Vec<DateOption>, Failure> {
+async fn date_options(visitor: &Visitor, basket: &Basket, first: &EventView) -> Result<Vec<DateOption>, Failure> {
     let (language, now) = (visitor.language, visitor.shop.now());
     let query = ListQuery {
         organizer: Some(first.organizer.clone()),
@@ -173,11 +164,7 @@ async fn date_options(
     let options = events.into_iter().enumerate().map(|(at, it)| {
         let when = event_time(language, it.starts_at.as_deref(), it.time_zone.as_deref());
         let left = number(language, it.counts.available);
-        let parts = [
-            it.name,
-            when,
-            fill(CounterTexts::of(language).left, &[&left]),
-        ];
+        let parts = [it.name, when, fill(CounterTexts::of(language).left, &[&left])];
         let parts: Vec<String> = parts.into_iter().filter(|it| !it.is_empty()).collect();
         DateOption {
             id: it.event_id,
@@ -231,9 +218,7 @@ impl PaymentResult {
         let change = query.given.saturating_sub(paid);
         let (instruction, amount, pieces) = match query.by.as_str() {
             _ if is_pending => ("", 0, String::new()),
-            "cash" if query.given > 0 => {
-                (k.change, change, cash::pieces(language, change, currency))
-            }
+            "cash" if query.given > 0 => (k.change, change, cash::pieces(language, change, currency)),
             "card" if paid > 0 => (k.card, paid, String::new()),
             _ => ("", 0, String::new()),
         };

@@ -81,12 +81,7 @@ fn has_new_payment(line: &Line, due: &[(String, u64)]) -> bool {
 
 impl Payment {
     /// `None` if the form asks for no payment, or has an error.
-    fn read(
-        language: Language,
-        basket: &Basket,
-        due: Vec<(String, u64)>,
-        input: &mut FormState,
-    ) -> Option<Self> {
+    fn read(language: Language, basket: &Basket, due: Vec<(String, u64)>, input: &mut FormState) -> Option<Self> {
         let (k, currency) = (CounterTexts::of(language), basket.currency());
         let total = sum(due.iter().map(|(_, amount)| *amount));
         let (method, given) = match (input.get("tender").parse::<u64>(), input.get("pay")) {
@@ -159,11 +154,7 @@ impl Payment {
 }
 
 /// Rotating codes need an account. Other customers get codes for paper.
-async fn issue_paper_codes(
-    caller: &Caller,
-    id: &str,
-    ticket_ids: Vec<String>,
-) -> Result<(), Refusal> {
+async fn issue_paper_codes(caller: &Caller, id: &str, ticket_ids: Vec<String>) -> Result<(), Refusal> {
     let customer = caller.send(calls::reservation_show(id)).await?;
     if customer.email.is_none() && !ticket_ids.is_empty() {
         let call = calls::order_print(id, &PrintRequest { ticket_ids });

@@ -28,33 +28,17 @@ pub struct DayPart {
 
 impl DayCard {
     pub(super) fn all(source: &Source<'_>) -> Vec<Self> {
-        source
-            .figures
-            .days
-            .iter()
-            .map(|day| Self::of(source, day))
-            .collect()
+        source.figures.days.iter().map(|day| Self::of(source, day)).collect()
     }
 
     fn of(source: &Source<'_>, day: &FestivalDay) -> Self {
         let (language, gauge) = (source.language, &day.gauge);
-        let (o, f) = (
-            OrganizerTexts::of(language),
-            FestivalFigureTexts::of(language),
-        );
+        let (o, f) = (OrganizerTexts::of(language), FestivalFigureTexts::of(language));
         let name = gauge.day.clone().unwrap_or_default();
-        let own = source
-            .tickets
-            .iter()
-            .filter(|it| it.figures.days.contains(&name));
+        let own = source.tickets.iter().filter(|it| it.figures.days.contains(&name));
         let mut own: Vec<_> = own.filter(|it| it.category.counts.sold > 0).collect();
         // Passes come first, so that they have the same place on every day.
-        own.sort_by_key(|it| {
-            (
-                std::cmp::Reverse(it.figures.days.len()),
-                it.category.counts.sold,
-            )
-        });
+        own.sort_by_key(|it| (std::cmp::Reverse(it.figures.days.len()), it.category.counts.sold));
         let (mut parts, mut before) = (Vec::new(), 0);
         for ticket in own {
             let sold = ticket.category.counts.sold;

@@ -50,10 +50,7 @@ impl Range {
     }
 
     pub fn named(name: &str) -> Self {
-        Self::ALL
-            .into_iter()
-            .find(|it| it.name() == name)
-            .unwrap_or_default()
+        Self::ALL.into_iter().find(|it| it.name() == name).unwrap_or_default()
     }
 }
 
@@ -118,9 +115,7 @@ impl History {
         });
         Self {
             title,
-            ranges: ranges
-                .map(|(it, label)| (it.name(), label, it == range))
-                .collect(),
+            ranges: ranges.map(|(it, label)| (it.name(), label, it == range)).collect(),
             chart,
             legend,
             figures: figures(source, &paid, today),
@@ -165,8 +160,7 @@ impl Axis {
                 let last_sale = sales(source).map(|(day, _)| day).max().unwrap_or(today);
                 let opened = source.local(&source.live.opens_at).civil_date();
                 let last_day = source.figures.days.last();
-                let last_day =
-                    last_day.map_or(today, |it| source.local(&it.starts_at).civil_date());
+                let last_day = last_day.map_or(today, |it| source.local(&it.starts_at).civil_date());
                 // Long times without sales would press the others together.
                 days(
                     opened.clamp(before(first_sale, 30), first_sale),
@@ -175,10 +169,7 @@ impl Axis {
             }
             Range::Month => days(before(today, 29), today),
             Range::Today => {
-                let hours = source
-                    .tickets
-                    .first()
-                    .map_or(1, |it| it.figures.by_hour.len().max(1));
+                let hours = source.tickets.first().map_or(1, |it| it.figures.by_hour.len().max(1));
                 let minutes = source.local(&source.live.at).clock_ms() / MINUTE_MS % 60;
                 let begin = minute.saturating_sub(minutes + (hours as u64 - 1) * 60);
                 clock(begin * MINUTE_MS, 60 * MINUTE_MS, hours)
@@ -200,9 +191,7 @@ impl Axis {
                 let day = first.saturating_add(Span::new().days(step as i64));
                 utc_day(day).short_day_of_month(source.language)
             }
-            Self::Clock { begin, step_ms, .. } => {
-                times(source).clock(begin.plus_ms(step as u64 * step_ms))
-            }
+            Self::Clock { begin, step_ms, .. } => times(source).clock(begin.plus_ms(step as u64 * step_ms)),
         }
     }
 
@@ -255,11 +244,7 @@ fn layers(source: &Source<'_>, tickets: &[&Ticket<'_>], axis: &Axis, range: Rang
             .map(|step| small.iter().map(|(_, it)| it.steps[step]).sum())
             .collect(),
     });
-    layers
-        .into_iter()
-        .map(|(_, layer)| layer)
-        .chain(rest)
-        .collect()
+    layers.into_iter().map(|(_, layer)| layer).chain(rest).collect()
 }
 
 fn chart(source: &Source<'_>, tickets: &[&Ticket<'_>], axis: &Axis, layers: &[Layer]) -> Chart {
@@ -304,10 +289,7 @@ fn chart(source: &Source<'_>, tickets: &[&Ticket<'_>], axis: &Axis, layers: &[La
         );
     }
     let x = |step: usize| step as f64 * 100.0 / count as f64;
-    let below = |step| Point {
-        x: x(step),
-        y: 100.0,
-    };
+    let below = |step| Point { x: x(step), y: 100.0 };
     chart.label("tick first", below(0), "", &axis.label(source, 0));
     for (quarter, class) in [(1, "tick if-wide"), (2, "tick"), (3, "tick if-wide")] {
         let step = count * quarter / 4;
@@ -340,12 +322,7 @@ fn chart(source: &Source<'_>, tickets: &[&Ticket<'_>], axis: &Axis, layers: &[La
             from,
             to,
         });
-        chart.label(
-            class,
-            to,
-            &words,
-            &format!(", {}", axis.label(source, step)),
-        );
+        chart.label(class, to, &words, &format!(", {}", axis.label(source, step)));
     }
     chart
 }
@@ -364,16 +341,11 @@ fn notes(source: &Source<'_>, tickets: &[&Ticket<'_>], axis: &Axis) -> Vec<(usiz
             let name = shortened(&ticket.name, NOTE_LABEL_CHARS);
             notes.push((step, step, fill(f.note_on_sale, &[&name])));
         }
-        for tier in ticket
-            .figures
-            .tiers
-            .iter()
-            .filter(|it| it.state == TierState::SoldOut)
-        {
-            let name = tier.name.as_ref().map_or_else(
-                || ticket.name.clone(),
-                |it| format!("{}: {it}", ticket.name),
-            );
+        for tier in ticket.figures.tiers.iter().filter(|it| it.state == TierState::SoldOut) {
+            let name = tier
+                .name
+                .as_ref()
+                .map_or_else(|| ticket.name.clone(), |it| format!("{}: {it}", ticket.name));
             let words = fill(f.note_sold_out, &[&shortened(&name, NOTE_LABEL_CHARS)]);
             notes.extend(step_of(&tier.last_sold_at).map(|step| (step, step + 1, words)));
         }
@@ -388,10 +360,8 @@ fn figures(source: &Source<'_>, tickets: &[&Ticket<'_>], today: Date) -> Vec<(St
     let l = LiveTexts::of(source.language);
     let sold = |ago: std::ops::Range<usize>| {
         // The ledger's clock may be ahead of this node's.
-        let days =
-            sales(source).filter(|(day, _)| ago.contains(&days_between(*day, today).unwrap_or(0)));
-        let own =
-            days.flat_map(|(_, sold)| tickets.iter().filter_map(move |it| sold.get(it.index)));
+        let days = sales(source).filter(|(day, _)| ago.contains(&days_between(*day, today).unwrap_or(0)));
+        let own = days.flat_map(|(_, sold)| tickets.iter().filter_map(move |it| sold.get(it.index)));
         own.map(|sold| u64::from(*sold)).sum::<u64>()
     };
     let week = match sold(7..14) {
@@ -403,10 +373,7 @@ fn figures(source: &Source<'_>, tickets: &[&Ticket<'_>], today: Date) -> Vec<(St
         (source.number(sold(0..7)), week),
     ];
     if let Some(span) = &live.sold_out {
-        figures.push((
-            times(source).span(l.span, span),
-            f.sold_out_at_pace.to_owned(),
-        ));
+        figures.push((times(source).span(l.span, span), f.sold_out_at_pace.to_owned()));
     }
     figures
 }

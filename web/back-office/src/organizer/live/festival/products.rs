@@ -61,9 +61,10 @@ impl Products {
             .filter(|it| it.available > 0)
         {
             let day = gauge.day.clone().unwrap_or_default();
-            let limited = source.tickets.iter().filter(|it| {
-                it.figures.days.contains(&day) && it.category.counts.available == gauge.available
-            });
+            let limited = source
+                .tickets
+                .iter()
+                .filter(|it| it.figures.days.contains(&day) && it.category.counts.available == gauge.available);
             let limited: Vec<usize> = limited.map(|it| it.index).collect();
             if limited.len() > 1 {
                 notes.push(fill(f.shared, &[&source.number(gauge.available), &day]));
@@ -94,16 +95,13 @@ impl Products {
 
 /// Empty for a member who may not see amounts.
 fn amount(source: &Source<'_>, sum: Option<u64>) -> String {
-    sum.map_or(String::new(), |it| {
-        price(source.language, it, &source.live.currency)
-    })
+    sum.map_or(String::new(), |it| price(source.language, it, &source.live.currency))
 }
 
 impl Ticket<'_> {
     /// Whether only the box office issues it, and for nothing.
     pub(super) fn is_complimentary(&self) -> bool {
-        self.figures.audience == Audience::BoxOffice
-            && self.figures.tiers.iter().all(|it| it.price == 0)
+        self.figures.audience == Audience::BoxOffice && self.figures.tiers.iter().all(|it| it.price == 0)
     }
 }
 
@@ -123,9 +121,7 @@ impl TicketLine {
                 Audience::BoxOffice => f.box_office,
                 Audience::Closed => f.closed,
             },
-            tiers: tiers
-                .map(|tier| TierBar::of(source, figures, tier))
-                .collect(),
+            tiers: tiers.map(|tier| TierBar::of(source, figures, tier)).collect(),
             sold: source.number(ticket.category.counts.sold),
             available: source.number(ticket.category.counts.available) + star,
             revenue: amount(source, figures.revenue),
@@ -136,10 +132,7 @@ impl TicketLine {
 impl TierBar {
     fn of(source: &Source<'_>, product: &ProductFigures, tier: &TierFigures) -> Self {
         let language = source.language;
-        let (o, f) = (
-            OrganizerTexts::of(language),
-            FestivalFigureTexts::of(language),
-        );
+        let (o, f) = (OrganizerTexts::of(language), FestivalFigureTexts::of(language));
         let sold = source.number(tier.sold);
         let is_on_sale = tier.state == TierState::Current
             && product.audience == Audience::Public
@@ -162,10 +155,7 @@ impl TierBar {
 impl ExtraLine {
     fn of(source: &Source<'_>, extra: &CategoryView, figures: &ProductFigures) -> Self {
         let (language, currency) = (source.language, &source.live.currency);
-        let (o, f) = (
-            OrganizerTexts::of(language),
-            FestivalFigureTexts::of(language),
-        );
+        let (o, f) = (OrganizerTexts::of(language), FestivalFigureTexts::of(language));
         let mut line = Self {
             name: tables::name(extra),
             price: String::new(),
@@ -176,17 +166,12 @@ impl ExtraLine {
         if figures.kind == AreaKind::Donation {
             return line;
         }
-        let current = figures
-            .tiers
-            .iter()
-            .find(|it| it.state == TierState::Current);
+        let current = figures.tiers.iter().find(|it| it.state == TierState::Current);
         if let Some(tier) = current.or(figures.tiers.last()) {
             line.price = ticket_price(language, tier.price, currency);
         }
         let (count, sold) = (extra.counts.sold, source.number(extra.counts.sold));
-        line.width = figures
-            .capacity
-            .map_or(String::new(), |all| width(count, all));
+        line.width = figures.capacity.map_or(String::new(), |all| width(count, all));
         line.words = match figures.capacity {
             None => fill(o.sold, &[&sold]),
             Some(all) if count >= all => format!("{}. {sold}", o.sold_out),

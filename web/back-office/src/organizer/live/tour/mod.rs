@@ -21,9 +21,7 @@ use api_types::tour_live::{LivePhase, LiveTour};
 use api_types::tours::PhaseState;
 use askama::Template;
 use serde::Deserialize;
-use web::shop::{
-    Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect,
-};
+use web::shop::{Failure, Form, Frame, Id, PageResult, Params, Visitor, invalid_form, private_html, redirect};
 
 use self::nights::Nights;
 use self::sources::SourceLine;
@@ -95,12 +93,7 @@ pub async fn show(
 }
 
 /// Forms name their phase by its id, so they never change one that has opened since the page was shown.
-pub async fn act(
-    visitor: &Visitor,
-    form: Form,
-    Id(id): Id,
-    Params(query): Params<PageQuery>,
-) -> PageResult {
+pub async fn act(visitor: &Visitor, form: Form, Id(id): Id, Params(query): Params<PageQuery>) -> PageResult {
     let (caller, tour) = (visitor.person()?, read(visitor, &id).await?);
     let (room, path) = (form.get("room"), path(&id, find(&tour, &query.phase)));
     let phase = find(&tour, room).filter(|it| it.phase.state != PhaseState::Ended);
@@ -112,9 +105,7 @@ pub async fn act(
                 action: Some(action.to_owned()),
                 ..PhaseChange::default()
             };
-            let changed = caller
-                .send(calls::phase_change(&id, &number, &change))
-                .await;
+            let changed = caller.send(calls::phase_change(&id, &number, &change)).await;
             // After an illegal transition the page was old: it shows the present state now.
             if let Some(refusal) = changed.err().filter(|it| !it.is(Code::TRANSITION_ILLEGAL)) {
                 return Err(refusal.into());
@@ -164,8 +155,7 @@ pub async fn act(
         room
     };
     let mut page = TourPage::new(visitor, id, &tour, selected, input);
-    page.read_groups(visitor, &tour, &GroupsQuery::default())
-        .await?;
+    page.read_groups(visitor, &tour, &GroupsQuery::default()).await?;
     Ok(invalid_form(&page))
 }
 
@@ -198,12 +188,7 @@ fn current(tour: &LiveTour) -> Option<&LivePhase> {
 }
 
 impl TourPage {
-    async fn read_groups(
-        &mut self,
-        visitor: &Visitor,
-        tour: &LiveTour,
-        query: &GroupsQuery,
-    ) -> Result<(), Failure> {
+    async fn read_groups(&mut self, visitor: &Visitor, tour: &LiveTour, query: &GroupsQuery) -> Result<(), Failure> {
         let input = &self.input;
         let request = groups::Request {
             visitor,
@@ -225,13 +210,7 @@ impl TourPage {
     }
 
     /// `input` is empty, or a form that was not saved.
-    fn new(
-        visitor: &Visitor,
-        id: String,
-        tour: &LiveTour,
-        phase_id: &str,
-        input: FormState,
-    ) -> Self {
+    fn new(visitor: &Visitor, id: String, tour: &LiveTour, phase_id: &str, input: FormState) -> Self {
         let language = visitor.language;
         let (l, u) = (LiveTexts::of(language), TourLiveTexts::of(language));
         let night = tour.nights.iter().find(|it| it.night.event_id == id);
@@ -247,8 +226,7 @@ impl TourPage {
         let controls = controls.unwrap_or_default();
         let switch = (controls.switch.as_ref()).filter(|_| phase::is_running(tour, selected));
         let trouble = Alert::of(&times, &id, tour.health.as_ref(), switch);
-        let is_drawing =
-            |it: &&LivePhase| it.queue.as_ref().is_some_and(|it| it.state == "drawing");
+        let is_drawing = |it: &&LivePhase| it.queue.as_ref().is_some_and(|it| it.state == "drawing");
         let drawing = tour.phases.iter().find(is_drawing);
         let drawing = drawing.map_or(&id, |it| &it.phase.phase_id);
         let attention = tour.attention.iter();
@@ -266,8 +244,7 @@ impl TourPage {
             at: tour.at.clone(),
             clock: times.as_of(),
             attention: attention.collect(),
-            headline: (trouble.headline.clone())
-                .unwrap_or_else(|| words::headline(&times, tour, selected)),
+            headline: (trouble.headline.clone()).unwrap_or_else(|| words::headline(&times, tour, selected)),
             tabs: tour.phases.iter().map(tab).collect(),
             trouble,
             selected: selected.map(|it| it.phase.phase_id.clone()),

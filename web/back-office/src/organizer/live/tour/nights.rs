@@ -148,8 +148,7 @@ impl Nights {
             lines: nights.iter().map(|it| it.line(times, limit)).collect(),
         });
         let has_outside = nights.iter().any(|it| it.outside > 0);
-        let mut legend =
-            Vec::from_iter(has_outside.then(|| ("outside", u.outside_phases.to_owned())));
+        let mut legend = Vec::from_iter(has_outside.then(|| ("outside", u.outside_phases.to_owned())));
         legend.extend(phase_legend(language, tour, selected));
         legend.extend(limit.map(|_| ("limit", u.phase_limit.to_owned())));
         Self {
@@ -164,15 +163,10 @@ impl Nights {
     }
 }
 
-fn phase_legend(
-    language: Language,
-    tour: &LiveTour,
-    selected: Option<&LivePhase>,
-) -> Vec<(&'static str, String)> {
+fn phase_legend(language: Language, tour: &LiveTour, selected: Option<&LivePhase>) -> Vec<(&'static str, String)> {
     let (l, u) = (LiveTexts::of(language), TourLiveTexts::of(language));
     let others = tour.phases.iter().filter(|it| {
-        selected.is_some_and(|own| own.phase.number != it.phase.number)
-            && it.sold.iter().any(|sold| *sold > 0)
+        selected.is_some_and(|own| own.phase.number != it.phase.number) && it.sold.iter().any(|sold| *sold > 0)
     });
     let mut legend = match others.collect::<Vec<_>>()[..] {
         [] => Vec::new(),
@@ -210,9 +204,7 @@ impl Figures {
                 _ => number(language, available),
             },
             has_available: available > 0,
-            income: income
-                .map(|(currency, sum)| price(language, sum, currency))
-                .collect(),
+            income: income.map(|(currency, sum)| price(language, sum, currency)).collect(),
         }
     }
 }

@@ -35,19 +35,12 @@ pub fn is_running(tour: &LiveTour, selected: Option<&LivePhase>) -> bool {
 /// Whether the running sale stands still, because its phase or every night is paused.
 pub fn is_paused(tour: &LiveTour, selected: Option<&LivePhase>) -> bool {
     let selling = [SaleState::Scheduled, SaleState::Open, SaleState::SoldOut];
-    let are_nights_paused =
-        has_night(tour, SaleState::Paused) && !selling.into_iter().any(|it| has_night(tour, it));
-    is_running(tour, selected)
-        && (are_nights_paused || selected.is_some_and(|it| it.phase.state == PhaseState::Paused))
+    let are_nights_paused = has_night(tour, SaleState::Paused) && !selling.into_iter().any(|it| has_night(tour, it));
+    is_running(tour, selected) && (are_nights_paused || selected.is_some_and(|it| it.phase.state == PhaseState::Paused))
 }
 
 /// The controls for a member with the right `sale` for all nights.
-pub fn controls(
-    times: &Times<'_>,
-    tour: &LiveTour,
-    selected: Option<&LivePhase>,
-    path: String,
-) -> Controls {
+pub fn controls(times: &Times<'_>, tour: &LiveTour, selected: Option<&LivePhase>, path: String) -> Controls {
     let (language, u) = (times.language, TourLiveTexts::of(times.language));
     let switch = |target: &Target, is_paused, [pause, resume]: [&'static str; 2], question| {
         let (action, label, question) = if is_paused {
@@ -62,10 +55,7 @@ pub fn controls(
     if let Some(live) = selected.filter(|it| it.phase.state != PhaseState::Ended) {
         let (phase, queue) = (&live.phase, live.queue.as_ref());
         let (room, is_paused) = (phase.phase_id.clone(), phase.state == PhaseState::Paused);
-        let (target, question) = (
-            Target { path, room },
-            fill(u.pause_question, &[&phase.name]),
-        );
+        let (target, question) = (Target { path, room }, fill(u.pause_question, &[&phase.name]));
         return Controls {
             rate: queue.map(|it| Rate::of(language, it, tour.served_per_minute)),
             switch: Some(switch(&target, is_paused, [u.pause, u.resume], question)),
@@ -102,10 +92,7 @@ pub fn panel(
     let Some(live) = selected else {
         return panel;
     };
-    let (sold, has_ended) = (
-        live.sold.iter().sum(),
-        live.phase.state == PhaseState::Ended,
-    );
+    let (sold, has_ended) = (live.sold.iter().sum(), live.phase.state == PhaseState::Ended);
     let seats @ [available, reserved] = [super::available(live), super::reserved(tour, live)];
     let limit = sold + reserved + available;
     let limit_label = if has_ended { u.sold_in_phase } else { u.limit };

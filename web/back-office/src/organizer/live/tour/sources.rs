@@ -29,9 +29,7 @@ impl SourceLine {
             _ => LINES_MAX - 1,
         };
         let (first, rest) = tour.sources.split_at(named);
-        let first = first
-            .iter()
-            .map(|it| (it.name.clone(), Some(it.visits), it.tickets));
+        let first = first.iter().map(|it| (it.name.clone(), Some(it.visits), it.tickets));
         let mut lines: Vec<_> = first.collect();
         if !rest.is_empty() {
             let visits = rest.iter().map(|it| it.visits).fold(0, u64::saturating_add);

@@ -26,19 +26,12 @@ pub struct PhaseTab {
 }
 
 impl PhaseTab {
-    pub fn of(
-        times: &Times<'_>,
-        night: &str,
-        live: &LivePhase,
-        selected: Option<&LivePhase>,
-    ) -> Self {
+    pub fn of(times: &Times<'_>, night: &str, live: &LivePhase, selected: Option<&LivePhase>) -> Self {
         let (language, phase) = (times.language, &live.phase);
         let (t, u) = (TimelineTexts::of(language), TourLiveTexts::of(language));
         let (opens_at, ends_at) = (parse(&phase.opens_at), phase.ends_at.as_deref().map(parse));
         let (stage, when) = match (phase.state, ends_at) {
-            (PhaseState::Ended, Some(end)) if end <= times.now => {
-                ("ended", fill(u.ended_on, &[&times.date(end)]))
-            }
+            (PhaseState::Ended, Some(end)) if end <= times.now => ("ended", fill(u.ended_on, &[&times.date(end)])),
             (PhaseState::Ended, _) => ("ended", t.ended.to_owned()),
             _ if times.now < opens_at => ("coming", fill(t.from, &[&times.short(opens_at)])),
             (_, Some(end)) => ("open", fill(u.until, &[&times.short(end)])),
@@ -83,9 +76,7 @@ impl PhaseTab {
 pub fn state(times: &Times<'_>, tour: &LiveTour, selected: Option<&LivePhase>) -> String {
     let u = TourLiveTexts::of(times.language);
     match selected.map(|it| (it.phase.state, &it.phase.opens_at)) {
-        Some((PhaseState::Open, at)) if !is_paused(tour, selected) => {
-            fill(u.on_sale_since, &[&times.short(parse(at))])
-        }
+        Some((PhaseState::Open, at)) if !is_paused(tour, selected) => fill(u.on_sale_since, &[&times.short(parse(at))]),
         Some((PhaseState::Open | PhaseState::Paused, _)) => u.is_paused.to_owned(),
         _ => String::new(),
     }
@@ -102,23 +93,14 @@ pub fn headline(times: &Times<'_>, tour: &LiveTour, selected: Option<&LivePhase>
     }
     let Some(live) = selected else {
         let sold = tour.nights.iter().map(|it| it.counts.sold).sum();
-        return fill(
-            OrganizerTexts::of(language).sold,
-            &[&number(language, sold)],
-        );
+        return fill(OrganizerTexts::of(language).sold, &[&number(language, sold)]);
     };
     let (name, opens_at) = (live.phase.name.as_str(), parse(&live.phase.opens_at));
     if let Some(span) = &live.sold_out {
         fill(u.sells_out, &[name, &times.middle(span)])
     } else if times.now < opens_at && live.phase.state != PhaseState::Ended {
-        fill(
-            u.opens,
-            &[name, &times.date(opens_at), &times.clock(opens_at)],
-        )
+        fill(u.opens, &[name, &times.date(opens_at), &times.clock(opens_at)])
     } else {
-        fill(
-            u.has_sold,
-            &[name, &number(language, live.sold.iter().sum())],
-        )
+        fill(u.has_sold, &[name, &number(language, live.sold.iter().sum())])
     }
 }
