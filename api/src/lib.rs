@@ -5,7 +5,7 @@
 //!
 //! | module | contents |
 //! |---|---|
-//! | `table`, `route`, `arguments` | the expansion of the route table (`app/api-types/src/routes/`), which declares each route once |
+//! | `table`, `route`, `arguments` | the expansion of `app/api-types/src/routes/`, which declares each route once |
 //! | `routers` | the routers of the listeners |
 //! | `sale` | the routes that a sale needs at full speed, with their caches |
 //! | `handlers` | the other routes that need more than a call of their service |

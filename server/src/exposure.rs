@@ -3,7 +3,7 @@
 //! | Settings | `peer` and `admin` accept |
 //! |---|---|
 //! | `[tls]` | callers with a certificate |
-//! | neither `[tls]`, `dev` nor `insecure` | the node's own user and root, on loopback only; `admin` also accepts API keys |
+//! | neither `[tls]`, `dev` nor `insecure` | the node's user and root, on loopback only; `admin` also takes API keys |
 //! | `dev` | every caller, on loopback only, because `http` issues tokens for any role |
 //! | `insecure` | every caller at a listener that other machines reach |
 //!

@@ -4,9 +4,10 @@
 //! in the ledger, so an offer has steps. Each leaves a state from which the next leader goes on, and can be repeated:
 //!
 //! ```text
-//! waiting ──OfferStandby──► the order has an id ──OpenOrder──► the ledger holds seats ──RecordStandby──► announced, with a mail
-//!    ▲                              │ there were none                                                        │ paid, or over
-//!    └────────RecordStandby─────────┘                                                       gone ◄──RecordStandby──┘
+//! waiting ──OfferStandby──► the order has an id ──OpenOrder──► the ledger holds seats
+//!    ▲                              │ there were none                    │ RecordStandby
+//!    └────────RecordStandby─────────┘                                    ▼
+//!                     gone ◄──RecordStandby (paid, or over)── announced, with a mail
 //! ```
 //!
 //! The store knows people by their hash only, and no entry has other personal data.

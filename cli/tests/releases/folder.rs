@@ -7,7 +7,7 @@
 //! | `interfaces/openapi.json` | the document that its nodes serve |
 //! | `interfaces/fields.jsonl` | the fields of all answers during a small sale |
 //! | `interfaces/commands.jsonl` | every command, argument and flag that its help shows |
-//! | `interfaces/settings/N.toml`, `N.printed.toml` | every setting in some file, and the values that `usher config print` shows for it |
+//! | `interfaces/settings/N.toml`, `N.printed.toml` | every setting in some file, and its `usher config print` |
 //! | `interfaces/metrics.jsonl` | name, type and labels of every metric |
 //!
 //! The folder itself is a recording of a node that was stopped. Its folders `killed` and `killed-in-upgrade` are further recordings
@@ -17,7 +17,7 @@
 //! |---|---|
 //! | `data/`, `backup/` | the data directory, or one for each node, and a backup, each file compressed |
 //! | `answers.jsonl` | what the cluster answered about all records of the sale |
-//! | `identity.json` | the cluster, the tokens, links and codes that it has issued, and what was in progress when it was killed |
+//! | `identity.json` | the cluster, its issued tokens, links and codes, and what was in progress when it was killed |
 //! | `provider/` | the ledger of the sandbox payment provider, compressed; from 0.6.0 on, and for killed clusters |
 
 use std::collections::BTreeMap;

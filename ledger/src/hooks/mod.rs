@@ -21,8 +21,8 @@
 //! | order paid | `on_order_paid` | invoice, email |
 //! | entry | `on_ticket_admitted` | resale |
 //! | refund | `on_order_refunded`, `on_tickets_refunded`, `on_refund_failed` | credit, invoice, email |
-//! | loss at the provider | `on_dashboard_refund`, `on_payment_disputed`, `on_payment_bounced` | credit, resale, email |
-//! | any change of a paid order | `before_paid_order_changes`, `on_postings_appended`, `on_order_counted` | takings, invoice |
+//! | loss at a provider | `on_dashboard_refund`, `on_payment_disputed`, `on_payment_bounced` | credit, resale, email |
+//! | paid order changes | `before_paid_order_changes`, `on_postings_appended`, `on_order_counted` | takings, invoice |
 
 mod events;
 mod hold;

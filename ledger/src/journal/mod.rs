@@ -3,7 +3,7 @@
 //! | module | contents |
 //! |---|---|
 //! | `posting` | accounts, kinds of postings, and the posting itself |
-//! | `derive` | the postings that follow from the state of an order: the only place that knows which accounts a state affects |
+//! | `derive` | the postings that follow from an order's state: the only place that maps states to accounts |
 //! | `record` | appending postings when a command changes an order |
 //! | `booked`, `booking` | what the feed reports when a paid order changes |
 //! | `totals` | sums of postings |

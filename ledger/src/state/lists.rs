@@ -23,7 +23,7 @@ use crate::part::Part;
 /// |---|---|
 /// | `name` | the table's name in the ledger's digest, which must never change |
 /// | `since` | the first cluster version in which commands may write to the table |
-/// | `rewind` | a function that adjusts an entry's times after a reset of the clock; `None` if entries have no times, or only times of past changes |
+/// | `rewind` | adjusts an entry's times after a reset of the clock; `None` if it has at most times of past changes |
 pub(super) type Lists<K, V> = BTreeMap<K, Vec<V>>;
 
 /// The key of a table that stores one list for each order or event: an order id or an event id.

@@ -3,10 +3,8 @@
 //! A row is a field of [`Ledger`]. Snapshots, the digest, slices, the removal of events and orders, dry runs, resets of the clock and
 //! repairs all walk the rows. A row has one of two forms:
 //!
-//! | row | for |
-//! |---|---|
-//! | `field: Lists<OrderId, Entry> as Variant { name, since, rewind };` | a list for each order, or with `EventId` for each event. See [`Lists`] |
-//! | `field: Type => TABLE { Variant => restore, … };` | any other table. `TABLE` is a [`Table`], and `restore` adds one part to a ledger |
+//! - `field: Lists<OrderId, Entry> as Variant { name, since, rewind };` is a list for each order, or with `EventId` for each event. See [`Lists`].
+//! - `field: Type => TABLE { Variant => restore, … };` is any other table. `TABLE` is a [`Table`], and `restore` adds one part to a ledger.
 //!
 //! `Variant` is a variant of [`Part`]. Tables are saved and restored from top to bottom, and dropped from bottom to top, so a row stands
 //! below those that it needs. A new row can stand anywhere else; moving an existing one changes snapshots and digests.

@@ -5,8 +5,8 @@
 //! | stored time | after the reset |
 //! |---|---|
 //! | deadlines of holds, time-outs of payments | at most their full duration from now, so that none ends early |
-//! | cooldowns of buyers, delays between refund attempts, buyers' turns, delayed releases of seats | the remaining duration stays the same |
-//! | past times from which later work is scheduled: admissions, stock reports, pending calls, ended orders | set to now if they would lie in the future |
+//! | buyers' cooldowns and turns, delays between refund attempts, delayed seat releases | the same duration remains |
+//! | past times that schedule work: admissions, stock reports, pending calls, ended orders | set to now, if later |
 //! | dates that people chose: openings, reservations of the box office, offers, resales | unchanged |
 //! | history: times of sales, invoices, scans and draws | unchanged |
 //! | all times of an event that is sealed for archiving | unchanged |

@@ -8,7 +8,7 @@
 //! | `price` | the field has the same name in the message |
 //! | `until: until_ms` | the field `until` is called `until_ms` in the message |
 //! | `0: legs` | the value of a tuple variant is the message's field `legs` |
-//! | `applied as counter` | the functions `encode` and `decode` of the module `counter` convert it instead of [`Wire`] |
+//! | `applied as counter` | `encode` and `decode` of the module `counter` convert it instead of [`Wire`] |
 //!
 //! [`messages!`](crate::messages) and [`oneof!`](crate::oneof) declare most types.
 //!

@@ -2,7 +2,7 @@
 //! one.
 //!
 //! ```text
-//!  log event with target trace::SPAN_TARGET ──► span buffer (bounded) ──► exporter task ── OTLP/HTTP, JSON ──► collector
+//!  log event with target trace::SPAN_TARGET ──► bounded span buffer ──► exporter task ── OTLP/HTTP, JSON ──► collector
 //! ```
 //! Requests never wait for it. Spans that do not fit into the buffer, or that the collector does not accept,
 //! are lost.

@@ -19,10 +19,10 @@
 //!
 //! | property | values |
 //! |---|---|
-//! | `access` | a rule of `api/src/auth/access.rs`. If it admits organizers: also the right that the service requires, for the manual |
+//! | `access` | a rule of `api/src/auth/access.rs`. For organizers also the service's right, which the manual shows |
 //! | `load` | a `LoadClass`: how early the route is shed under overload |
 //! | `scope` | an `EventScope`: where a request names its event, so that an archived one is found |
-//! | `domain` | a `DomainRule`: `Absent` if a house's domain does not have the route, or else how the house is checked there (ADR 0141) |
+//! | `domain` | a `DomainRule`: how the house is checked at its domain; `Absent` if the route is not there (ADR 0141) |
 //! | `key` | a `KeyRule`: how a repeated `Idempotency-Key` is recognized |
 //! | `body` | a `BodyRule`: `SMALL` for up to 64 KiB, or `json(bytes_max, right)`, or the constant of an upload |
 //! | `answer` | a service or handler that returns the row's answer, which is sent with the row's status |
@@ -30,7 +30,7 @@
 //! | or `node` | as `response`, for a route about the node itself, which a front does not forward |
 //! | or `sale` | an axum handler in `api/src/sale/`. Front nodes answer only these routes themselves |
 //! | `cached` | `true` if a front answers from its cache of the core nodes' responses (ADR 0100) |
-//! | `openapi` | methods of `Operation` in `app/api-types/tests/openapi/operation.rs`, for what the row's first line cannot express |
+//! | `openapi` | what the first line cannot express, as methods of `app/api-types/tests/openapi/operation.rs` |
 //!
 //! `answer`, `response` and `node` get the request's state, followed by the listed arguments. These are extracted in their order, so the first
 //! invalid one determines the refusal. The macro `argument!` in `api/src/table.rs` lists them.

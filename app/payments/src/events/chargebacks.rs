@@ -10,7 +10,7 @@
 //! | `PAYMENT.AMOUNT.1`, `PAYMENT.AMOUNT.2@TIME` | the first and the second chargeback, if the event names no dispute |
 //! | `ID#rest` | what remains of the chargeback `ID` after a partial reversal |
 //! | `R>ID` | a note that a reversal with the unknown id `R` was applied to the chargeback `ID` |
-//! | `CODE@TIME>D.2` | a note that the merchant won the verdict `CODE`. It also covers an earlier second chargeback that is reported late |
+//! | `CODE@TIME>D.2` | a note that the merchant won `CODE`; it also covers an earlier second chargeback reported late |
 
 use std::collections::BTreeMap;
 

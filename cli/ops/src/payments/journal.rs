@@ -5,7 +5,7 @@
 //! | account | source |
 //! |---|---|
 //! | `tax` | one booking against `sales` for each receipt, invoice and correction that states tax |
-//! | `provider_fees` | the provider's list; split off `provider` in the payment. Providers usually keep their fee after a refund |
+//! | `provider_fees` | the provider's list; split off `provider` in the payment. A refund usually leaves the fee |
 //!
 //! Each named payment account has its own `provider:NAME` and `provider_fees:NAME`.
 

@@ -4,9 +4,9 @@
 //! | found | meaning | action |
 //! |---|---|---|
 //! | an invalid record in the last segment, no valid one after it | a torn write | zeroed and synced |
-//! | an invalid record, then valid ones of the same unsynced write | a torn write whose pages were written out of order | zeroed and synced |
+//! | an invalid record, then valid ones of the same unsynced write | a torn, reordered write | zeroed and synced |
 //! | an invalid record, then one written when the first was durable | damage | refused |
-//! | an invalid record in an earlier segment | damage: a segment is sealed and synced before the next one gets its name | refused |
+//! | an invalid record in an earlier segment | damage: it was sealed and synced before the next was named | refused |
 //! | a missing segment, or entries that a checkpoint lists and no segment contains | lost files | refused |
 //!
 //! Everything that was recovered is durable when [`recover`] returns, also what the previous process had not

@@ -3,7 +3,7 @@
 //! | module | contents |
 //! |---|---|
 //! | `month` | the month and its time zone |
-//! | `reader` | an event's orders in slices, so that a statement needs little memory and leaves time for a running sale |
+//! | `reader` | an event's orders in slices, so that a statement needs little memory and leaves time for a sale |
 //! | `books` | the sums of one currency |
 //! | `file` | the statement for spreadsheets |
 

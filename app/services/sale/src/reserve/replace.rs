@@ -9,7 +9,7 @@
 //! ```text
 //! other seats, within the person's limit ──► open the new order ──► end the earlier one
 //! the same seats, or over the limit      ──► are the others free? ──► end the earlier one ──► open the new one
-//!                                                                                        └─► refused: hold the earlier seats again
+//!                                                        refused: hold the earlier seats again ◄─┘
 //! ```
 //! Ending the earlier order first works only if released seats become available at once. At events that put released seats back on sale
 //! after a random delay, the request is refused before anything changes.

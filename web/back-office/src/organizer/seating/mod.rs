@@ -2,7 +2,7 @@
 //!
 //! | module | page |
 //! |---|---|
-//! | `choose` | seats on the map, or as rows that are written down; taking them out of the sale, and putting them back |
+//! | `choose` | seats on the map, or as written rows; taking them out of the sale, and putting them back |
 //! | `naming` | there: blocking seats with a name and a release time |
 //! | `blocks` | the named blocks |
 //! | `keep` | there: reserving seats for a customer until a day |
